@@ -68,7 +68,11 @@ class DefaultFaultsTest {
   }
 
   private static RunSpec run(String kind) {
-    return RunSpec.of("x").withWorkload("set").withFaults(List.of(kind)).withClients(3, 0, 1_000).withSeed(1);
+    return RunSpec.of("x")
+        .withWorkload("set")
+        .withFaults(List.of(kind))
+        .withClients(3, 0, 1_000)
+        .withSeed(1);
   }
 
   @Test

@@ -217,7 +217,11 @@ class FailoverInARunTest {
     List<Entry> history = new ArrayList<>();
     RunParts parts =
         new RunParts(
-            RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withClients(6, 0, millis).withSeed(1)
+            RunSpec.of("fake")
+                .withWorkload("pings")
+                .withFaults(kinds)
+                .withClients(6, 0, millis)
+                .withSeed(1)
                 .withFaultPolicy(store.policy),
             plan,
             store.driver,
@@ -378,7 +382,12 @@ class FailoverInARunTest {
     store.failoverMillis = 100;
     store.policy = new FaultPolicy(new TimeRange(3_000, 3_000), new TimeRange(1_000, 1_000), true);
     List<String> kinds = List.of("isolate-clients", "pause");
-    RunSpec spec = RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withClients(6, 0, 17_000).withSeed(1);
+    RunSpec spec =
+        RunSpec.of("fake")
+            .withWorkload("pings")
+            .withFaults(kinds)
+            .withClients(6, 0, 17_000)
+            .withSeed(1);
     Ran ran =
         run(
             store,
@@ -406,7 +415,12 @@ class FailoverInARunTest {
     store.openingMillis = openingMillis;
     store.policy = new FaultPolicy(new TimeRange(3_000, 3_000), new TimeRange(1_000, 1_000), true);
     List<String> kinds = List.of("pause");
-    RunSpec spec = RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withClients(6, 0, 17_000).withSeed(1);
+    RunSpec spec =
+        RunSpec.of("fake")
+            .withWorkload("pings")
+            .withFaults(kinds)
+            .withClients(6, 0, 17_000)
+            .withSeed(1);
     List<PlannedFault> plan = FaultFitTest.plan(spec.withFaultPolicy(store.policy));
     long[] lines =
         run(store, kinds, plan, 17, MinorityFaults.NONE).history().stream()

@@ -39,7 +39,12 @@ class FaultFitTest {
       FaultFit fit, FaultPolicy usual, List<String> words, int nodes, int seconds, long seed) {
     List<String> kinds = FaultKinds.expand(words, nodes, means(usual));
     RunSpec spec =
-        RunSpec.of("x").withNodes(nodes).withWorkload("set").withFaults(kinds).withClients(3, 0, seconds * 1_000L).withSeed(seed);
+        RunSpec.of("x")
+            .withNodes(nodes)
+            .withWorkload("set")
+            .withFaults(kinds)
+            .withClients(3, 0, seconds * 1_000L)
+            .withSeed(seed);
     return fit.applied(spec, words, usual);
   }
 

@@ -152,7 +152,8 @@ class GroupsInARunTest {
   /** Returns the faults that were added to test failover, which may take 500 ms. */
   private List<PlannedFault> run(List<PlannedFault> plan, @Nullable FailoverFaults more) {
     List<String> kinds = plan.stream().map(PlannedFault::kind).distinct().toList();
-    RunSpec spec = RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withConcurrency(3).withSeed(1);
+    RunSpec spec =
+        RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withConcurrency(3).withSeed(1);
     RunParts parts =
         new RunParts(
             spec,

@@ -108,7 +108,13 @@ class PlanInARunTest {
             false,
             FaultPolicy.DEFAULT);
     long millis = limit.toMillis();
-    RunSpec spec = RunSpec.of("fake").withCluster("sim").withWorkload("pings").withFaults(kinds).withClients(4, 0, millis).withSeed(seed);
+    RunSpec spec =
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload("pings")
+            .withFaults(kinds)
+            .withClients(4, 0, millis)
+            .withSeed(seed);
     RunParts parts =
         new RunParts(
             spec,

@@ -56,7 +56,11 @@ final class PlanRun {
     cluster.leads("n1", 1);
     cluster.statusMillis = 1;
     RunSpec spec =
-        RunSpec.of("fake").withCluster("sim").withWorkload("pings").withClients(3, 0, LIMIT_MILLIS).withSeed(1);
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload("pings")
+            .withClients(3, 0, LIMIT_MILLIS)
+            .withSeed(1);
     var parts =
         new Runner.RunParts(
             spec,

@@ -45,7 +45,12 @@ class StepwisePlanTest {
     cluster.leads("n2", 1);
     cluster.injectMillis = 1_000;
     cluster.restartMillis = 2_000;
-    RunSpec spec = RunSpec.of("fake").withCluster("sim").withWorkload("pings").withClients(1, 0, 500).withSeed(1);
+    RunSpec spec =
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload("pings")
+            .withClients(1, 0, 500)
+            .withSeed(1);
     RunParts parts =
         new RunParts(
             spec,

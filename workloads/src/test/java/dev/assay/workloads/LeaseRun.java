@@ -122,7 +122,11 @@ final class LeaseRun {
     long millis = limitMillis > 0 ? limitMillis : 300 * leaseMillis;
     var parts =
         new Runner.RunParts(
-            RunSpec.of("fake").withCluster("sim").withWorkload(name).withClients(clients, rate, millis).withSeed(seed),
+            RunSpec.of("fake")
+                .withCluster("sim")
+                .withWorkload(name)
+                .withClients(clients, rate, millis)
+                .withSeed(seed),
             List.of(),
             driver,
             new QuietCluster(driver),

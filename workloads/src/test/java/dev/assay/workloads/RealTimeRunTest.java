@@ -105,7 +105,11 @@ class RealTimeRunTest {
     long millis = 600_000;
     BuiltInWorkload workload = Workloads.named("register");
     RunSpec spec =
-        RunSpec.of("fake").withCluster("sim").withFaults(List.of("kill")).withClients(10, 2_000, millis).withSeed(1);
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withFaults(List.of("kill"))
+            .withClients(10, 2_000, millis)
+            .withSeed(1);
     List<PlannedFault> plan =
         List.of(new PlannedFault(0, "kill", 50_000_000, 50_000_000, Map.of()));
     Coordination.Factory service = new ThreadedService();

@@ -22,7 +22,6 @@ import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Nemesis;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -68,7 +67,11 @@ final class VirtualRun {
   void run(BuiltInWorkload workload, double rate, long seed, Client.Factory clients) {
     String name = workload.name();
     RunSpec spec =
-        RunSpec.of("fake").withCluster("sim").withWorkload(name).withClients(10, rate, MAIN_MILLIS).withSeed(seed);
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload(name)
+            .withClients(10, rate, MAIN_MILLIS)
+            .withSeed(seed);
     RunParts parts =
         new RunParts(
             spec,

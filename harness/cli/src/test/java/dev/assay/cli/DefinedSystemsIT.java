@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.run.RunSpec;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.engine.define.RunRequest;
@@ -60,17 +61,17 @@ class DefinedSystemsIT {
   @ParameterizedTest
   @ValueSource(strings = {"reference", "zookeeper"})
   void onlyAUsersServersGetTheStockTick(String system) throws IOException {
-    request.system = system;
+    request.set(RunOption.SYSTEM, system);
     assertThat(request.place().settings()).isEmpty();
     request.containers = new UsersContainers(List.of("a", "b", "c"), 2181);
     assertThat(request.place().settings()).containsEntry("tickTime", "2000");
-    request.settings = Map.of("tickTime", "500");
+    request.set(RunOption.SETTINGS, Map.of("tickTime", "500"));
     assertThat(request.place().settings()).containsEntry("tickTime", "500");
   }
 
   @Test
   void adviceToSetAnOlderVersionDoesNotHideThatTheClusterCannotUpgrade() {
-    request.system = "zookeeper";
+    request.set(RunOption.SYSTEM, "zookeeper");
     request.containers = new UsersContainers(List.of("a", "b", "c"), 2181);
     request.faults = List.of("upgrade");
     assertThatThrownBy(request::tests).hasMessageContaining("it needs containers made by Assay");
@@ -78,10 +79,10 @@ class DefinedSystemsIT {
 
   @Test
   void aBuiltInSystemKeepsItsPlanWhateverItsFailoverTime() throws IOException {
-    request.seed = 1L;
+    request.set(RunOption.SEED, 1L);
     request.faults = List.of("kill");
     var usual = request.tests().getFirst().faults().plan();
-    request.settings = Map.of("tickTime", "5000");
+    request.set(RunOption.SETTINGS, Map.of("tickTime", "5000"));
     assertThat(request.tests().getFirst().faults().plan()).isNotEmpty().isEqualTo(usual);
   }
 
@@ -100,8 +101,8 @@ class DefinedSystemsIT {
     "reference, ssl.keyStore.location"
   })
   void aSecuritySettingThatTheRunWouldNotUseIsRefused(String system, String key) {
-    request.system = system;
-    request.settings = Map.of(key, "1");
+    request.set(RunOption.SYSTEM, system);
+    request.set(RunOption.SETTINGS, Map.of(key, "1"));
     assertThatThrownBy(request::tests)
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("--set " + key + " would not be tested")
@@ -110,9 +111,11 @@ class DefinedSystemsIT {
 
   @Test
   void tlsBetweenZooKeepersServersCanBeTested() throws IOException {
-    request.system = "zookeeper";
-    request.settings = Map.of("sslQuorum", "true", "ssl.quorum.keyStore.location", "k");
-    assertThat(request.tests().getFirst().spec().settings()).containsAllEntriesOf(request.settings);
+    request.set(RunOption.SYSTEM, "zookeeper");
+    request.set(
+        RunOption.SETTINGS, Map.of("sslQuorum", "true", "ssl.quorum.keyStore.location", "k"));
+    assertThat(request.tests().getFirst().spec().settings())
+        .containsAllEntriesOf(request.settings());
   }
 
   @Test

@@ -29,7 +29,12 @@ class RepeatIT {
   @Test
   void theStoredPlanIsCarriedOut() throws IOException, InterruptedException {
     RunSpec spec =
-        RunSpec.of("reference").withNodes(1).withWorkload("set").withFaults(List.of("pause")).withClients(2, 20, 6_000).withSeed(7);
+        RunSpec.of("reference")
+            .withNodes(1)
+            .withWorkload("set")
+            .withFaults(List.of("pause"))
+            .withClients(2, 20, 6_000)
+            .withSeed(7);
     PlannedFault pause =
         new PlannedFault(
             5, "pause", 1_500_000_000L, 1_000_000_000L, Map.of("order", List.of("n1"), "size", 1L));

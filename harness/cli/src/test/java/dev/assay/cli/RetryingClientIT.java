@@ -11,6 +11,7 @@ import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.Run;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.TestDefinition;
@@ -152,11 +153,11 @@ final class RetryingClientIT {
     }
     RunRequest request = new RunRequest();
     request.own = RunSpec.Own.described(folder.resolve("assay.yaml").toString());
-    request.cluster = "virtual";
+    request.set(RunOption.CLUSTER, "virtual");
     request.faults = KINDS;
-    request.concurrency = 6;
-    request.seed = seed;
-    request.startDate = Instant.parse("2026-01-01T00:00:00Z");
+    request.set(RunOption.CONCURRENCY, 6);
+    request.set(RunOption.SEED, seed);
+    request.set(RunOption.START_DATE, Instant.parse("2026-01-01T00:00:00Z"));
     TestDefinition test = request.tests().getFirst();
     ScriptedRun script = new ScriptedRun(test.spec().withTimeLimitMillis(100), plan);
     RunResult result =

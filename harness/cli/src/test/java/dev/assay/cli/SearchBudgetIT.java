@@ -12,6 +12,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.Backends;
@@ -48,8 +49,8 @@ final class SearchBudgetIT {
     assumeTrue(lack.isEmpty() && Program.isThere("python3"), "it needs python3. " + lack);
     RunRequest request = new RunRequest();
     request.own = RunSpec.Own.described(TEMPLATE.resolve("assay.yaml").toString());
-    request.cluster = cluster;
-    request.seed = 1L;
+    request.set(RunOption.CLUSTER, cluster);
+    request.set(RunOption.SEED, 1L);
     RunSpec spec = request.place().withWorkload("register").withRate(50.0);
     ScriptedRun run = FaultSchedule.parse("", schedule).on(spec, Descriptions.nodeGroups(spec));
     RunSpec ofSearch = run.spec().withFaultPolicy(run.spec().faultPolicy().optionalIf(true));

@@ -147,7 +147,8 @@ public record TestDefinition(
     }
     Workload trimmed =
         workload instanceof BuiltInWorkload ours
-            ? ours.without(spec.variety().features().without()).with(spec.variety().features().chosen())
+            ? ours.without(spec.variety().features().without())
+                .with(spec.variety().features().chosen())
             : workload;
     if (trimmed instanceof BuiltInWorkload ours && ours.extras().contains(BuiltInWorkload.LEASES)) {
       trimmed = leasing(ours);
@@ -186,7 +187,8 @@ public record TestDefinition(
     boolean resident =
         offersLeases()
             ? ((BuiltInWorkload) workload).holdsLeases()
-            : !claims.builtIn() && !spec.variety().features().without().contains(BuiltInWorkload.LEASES);
+            : !claims.builtIn()
+                && !spec.variety().features().without().contains(BuiltInWorkload.LEASES);
     return resident && state == null ? claims : LeaseClaims.NONE;
   }
 

@@ -1,8 +1,8 @@
 package dev.assay.junit;
 
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
@@ -42,28 +42,28 @@ record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnSer
   /** The request for this seed, as the command line would build it. */
   RunRequest request(long seed) {
     RunRequest request = new RunRequest();
-    request.system = given(test.system());
-    request.cluster = given(test.cluster());
-    request.nodes = test.nodes() == 0 ? null : test.nodes();
+    request.set(RunOption.SYSTEM, given(test.system()));
+    request.set(RunOption.CLUSTER, given(test.cluster()));
+    request.set(RunOption.NODES, test.nodes() == 0 ? null : test.nodes());
     request.workloads = test.workload().isEmpty() ? List.of() : List.of(test.workload());
     request.faults = List.of(test.faults());
-    request.concurrency = test.concurrency() == 0 ? null : test.concurrency();
-    request.rate = test.rate() == 0 ? null : test.rate();
-    request.timeLimit = time(test.timeLimit());
-    request.seed = seed;
-    request.bug = given(test.bug());
-    request.settings = settings(test.settings());
+    request.set(RunOption.CONCURRENCY, test.concurrency() == 0 ? null : test.concurrency());
+    request.set(RunOption.RATE, test.rate() == 0 ? null : test.rate());
+    request.set(RunOption.TIME_LIMIT, time(test.timeLimit()));
+    request.set(RunOption.SEED, seed);
+    request.set(RunOption.BUG, given(test.bug()));
+    request.set(RunOption.SETTINGS, settings(test.settings()));
     request.own = RunSpec.Own.described(test.file());
-    request.faultTimes =
-        new FaultPolicy(range(test.faultDuration()), range(test.faultInterval()), true);
+    request.set(RunOption.FAULT_DURATION, range(test.faultDuration()));
+    request.set(RunOption.FAULT_INTERVAL, range(test.faultInterval()));
     request.server = server;
     request.lease = time(test.lease());
     request.rerun = again;
     return request;
   }
 
-  private static TimeRange range(String text) {
-    return text.isEmpty() ? TimeRange.NONE : UsageException.unlessGiven(() -> TimeSpan.range(text));
+  private static @Nullable TimeRange range(String text) {
+    return text.isEmpty() ? null : UsageException.unlessGiven(() -> TimeSpan.range(text));
   }
 
   private static @Nullable String given(String text) {

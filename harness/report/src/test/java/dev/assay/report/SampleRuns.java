@@ -24,7 +24,11 @@ public final class SampleRuns {
     Path folder = Files.createDirectories(results.resolve(kind).resolve("seed-" + seed));
     List<String> faults = List.of("kill", "pause");
     RunSpec spec =
-        RunSpec.of("reference").withWorkload(workload).withFaults(faults).withTimeLimitMillis(10_000).withSeed(seed);
+        RunSpec.of("reference")
+            .withWorkload(workload)
+            .withFaults(faults)
+            .withTimeLimitMillis(10_000)
+            .withSeed(seed);
     RunSpecJson.write(
         folder.resolve("run.json"),
         new RunDescription(

@@ -138,7 +138,14 @@ public final class Samples {
         Guarantee.invalid(bad, bad, bad, List.of(bad), history)
             .knowing(List.of(KnownThen.breaks(history.getLast(), bad)));
     RunSpec spec =
-        RunSpec.of(bad).withCluster(bad).withWorkload(bad).withFaults(List.of(bad)).withClients(2, 0, 1000).withSeed(-7).withBug(bad).withSettings(Map.of(bad, bad));
+        RunSpec.of(bad)
+            .withCluster(bad)
+            .withWorkload(bad)
+            .withFaults(List.of(bad))
+            .withClients(2, 0, 1000)
+            .withSeed(-7)
+            .withBug(bad)
+            .withSettings(Map.of(bad, bad));
     return input(spec, history, Verdict.INVALID, bad, List.of(broken), bad, Map.of(bad, bad));
   }
 
@@ -212,7 +219,11 @@ public final class Samples {
     List<String> faults =
         List.of("delay", "kill", "kill-leader", "partition", "partition-leader", "pause", "reset");
     RunSpec spec =
-        RunSpec.of("reference").withFaults(faults).withConcurrency(SyntheticRun.CLIENTS).withSeed(4_815_162_342L).withSettings(Map.of("tickTime", "200", "electionTimeout", "600"));
+        RunSpec.of("reference")
+            .withFaults(faults)
+            .withConcurrency(SyntheticRun.CLIENTS)
+            .withSeed(4_815_162_342L)
+            .withSettings(Map.of("tickTime", "200", "electionTimeout", "600"));
     return input(
         spec,
         history,

@@ -48,7 +48,11 @@ final class StretchReportTest {
         Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of(history.getLast()));
     TimeRange times = new TimeRange(9_000, 12_000);
     RunSpec spec =
-        RunSpec.of("etcd").withWorkload("set").withFaults(List.of("delay")).withClients(1, 0, 1).withSeed(1)
+        RunSpec.of("etcd")
+            .withWorkload("set")
+            .withFaults(List.of("delay"))
+            .withClients(1, 0, 1)
+            .withSeed(1)
             .withFaultPolicy(
                 new FaultPolicy(times, times, true, List.of("kill", "pause"), false, false));
     return new ReportInput(

@@ -2,6 +2,7 @@ package dev.assay.testcontainers;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.plugin.OwnServer;
@@ -38,7 +39,7 @@ public final class ContainerTrial {
 
   /** The system that the nodes run: {@code reference}, {@code zookeeper} or {@code etcd}. */
   public ContainerTrial system(String system) {
-    request.system = system;
+    request.set(RunOption.SYSTEM, system);
     return this;
   }
 
@@ -62,25 +63,25 @@ public final class ContainerTrial {
 
   /** The number of clients. */
   public ContainerTrial concurrency(int concurrency) {
-    request.concurrency = concurrency;
+    request.set(RunOption.CONCURRENCY, concurrency);
     return this;
   }
 
   /** How long clients run. */
   public ContainerTrial timeLimit(Duration timeLimit) {
-    request.timeLimit = timeLimit;
+    request.set(RunOption.TIME_LIMIT, timeLimit);
     return this;
   }
 
   /** The seed, to repeat the plan of an earlier run. */
   public ContainerTrial seed(long seed) {
-    request.seed = seed;
+    request.set(RunOption.SEED, seed);
     return this;
   }
 
   /** The servers' configuration, where their guarantees depend on it. */
   public ContainerTrial settings(Map<String, String> settings) {
-    request.settings = Map.copyOf(settings);
+    request.set(RunOption.SETTINGS, Map.copyOf(settings));
     return this;
   }
 
@@ -104,7 +105,7 @@ public final class ContainerTrial {
 
   /** Injects faults while clients run, and checks the history. */
   public Outcome run() throws IOException, InterruptedException {
-    if (request.system != null && request.server != null) {
+    if (request.has(RunOption.SYSTEM) && request.server != null) {
       throw new IllegalArgumentException(
           "a ContainerTrial takes either server or system, not both");
     }

@@ -3,9 +3,10 @@ package dev.assay.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.TimeRange;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
@@ -29,10 +30,10 @@ class ChangedReplayTest {
   @BeforeEach
   void storeARun() throws IOException {
     RunRequest request = new RunRequest();
-    request.cluster = "sim";
-    request.seed = 7L;
+    request.set(RunOption.CLUSTER, "sim");
+    request.set(RunOption.SEED, 7L);
     request.faults = List.of("kill");
-    request.timeLimit = Duration.ofSeconds(15);
+    request.set(RunOption.TIME_LIMIT, Duration.ofSeconds(15));
     TestDefinition test = request.tests().getFirst();
     var plan = List.of(test.faults().plan().getLast().at(0, 1_234_000_000));
     recorded = new RunDescription(test.spec(), request.faults, "", Map.of(), plan, Map.of());
@@ -57,10 +58,11 @@ class ChangedReplayTest {
   @Test
   void settingsTheBugAndTheLoadKeepTheFaults() {
     Map.<String, Consumer<RunRequest>>of(
-            "--set snapshotEvery=77", it -> it.settings = Map.of("snapshotEvery", "77"),
-            "--bug quorum-short", it -> it.bug = "quorum-short",
-            "--rate 20", it -> it.rate = 20.0,
-            "--concurrency 2", it -> it.concurrency = 2)
+            "--set snapshotEvery=77",
+                it -> it.set(RunOption.SETTINGS, Map.of("snapshotEvery", "77")),
+            "--bug quorum-short", it -> it.set(RunOption.BUG, "quorum-short"),
+            "--rate 20", it -> it.set(RunOption.RATE, 20.0),
+            "--concurrency 2", it -> it.set(RunOption.CONCURRENCY, 2))
         .forEach((named, change) ->
             assertThat(heading(change, true))
                 .isEqualTo("replay with the recorded faults; changed: " + named));
@@ -69,7 +71,8 @@ class ChangedReplayTest {
   @Test
   void aWrongSettingIsStillAUsageError() {
     for (String key : List.of("snapshotEvery", "snapshotEvrey")) {
-      assertThatThrownBy(() -> heading(it -> it.settings = Map.of(key, "often"), true))
+      assertThatThrownBy(
+              () -> heading(it -> it.set(RunOption.SETTINGS, Map.of(key, "often")), true))
           .isInstanceOf(UsageException.class)
           .hasMessageContaining(key);
     }
@@ -79,11 +82,11 @@ class ChangedReplayTest {
   void optionsWithTheRecordedValuesChangeNothing() {
     Consumer<RunRequest> same =
         it -> {
-          it.cluster = "sim";
-          it.nodes = 3;
-          it.seed = 7L;
+          it.set(RunOption.CLUSTER, "sim");
+          it.set(RunOption.NODES, 3);
+          it.set(RunOption.SEED, 7L);
           it.faults = List.of("kill");
-          it.timeLimit = Duration.ofSeconds(15);
+          it.set(RunOption.TIME_LIMIT, Duration.ofSeconds(15));
         };
     assertThat(heading(same, true)).isEmpty();
   }
@@ -91,12 +94,14 @@ class ChangedReplayTest {
   @Test
   void anOptionThatTheFaultsDependOnMakesANewRun() {
     Map.<String, Consumer<RunRequest>>of(
-            "--seed 8", it -> it.seed = 8L,
-            "--nodes 5", it -> it.nodes = 5,
+            "--seed 8", it -> it.set(RunOption.SEED, 8L),
+            "--nodes 5", it -> it.set(RunOption.NODES, 5),
             "--workload set", it -> it.workloads = List.of("set"),
-            "--faults", it -> it.faults = List.of("pause"),
-            "--time-limit", it -> it.timeLimit = Duration.ofSeconds(16),
-            "--steady-partitions", it -> it.faultTimes = FaultPolicy.DEFAULT.steadyIf(true))
+            "--faults pause", it -> it.faults = List.of("pause"),
+            "--time-limit 16s", it -> it.set(RunOption.TIME_LIMIT, Duration.ofSeconds(16)),
+            "--fault-duration 2s",
+                it -> it.set(RunOption.FAULT_DURATION, new TimeRange(2_000, 2_000)),
+            "--steady-partitions", it -> it.set(RunOption.STEADY_PARTITIONS, true))
         .forEach((named, change) ->
             assertThat(heading(change, false)).startsWith("this is a new run").endsWith(named));
   }

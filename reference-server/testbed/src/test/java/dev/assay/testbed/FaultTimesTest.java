@@ -8,6 +8,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.TimeSpan;
@@ -26,11 +27,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FaultTimesTest {
   private static TestDefinition test(FaultPolicy times, @Nullable Path from) throws IOException {
     RunRequest request = new RunRequest();
-    request.cluster = from == null ? "sim" : null;
-    request.rate = 20.0;
-    request.seed = 7L;
+    request.set(RunOption.CLUSTER, from == null ? "sim" : null);
+    request.set(RunOption.RATE, 20.0);
+    request.set(RunOption.SEED, 7L);
     request.from = from;
-    request.faultTimes = times;
+    if (times.paced()) {
+      request.set(RunOption.FAULT_DURATION, times.duration());
+      request.set(RunOption.FAULT_INTERVAL, times.interval());
+    }
     return request.tests().getFirst();
   }
 

@@ -12,6 +12,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.ResultsIndex;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
@@ -159,11 +160,13 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   /** Without {@code --cluster}, the start date is meant for a move to virtual time. */
   private RunRequest request(@Nullable String cluster) {
     RunRequest request = target.request(system);
-    request.cluster = cluster;
+    request.set(RunOption.CLUSTER, cluster);
     if (cluster == null) {
-      request.startDate = null;
-    } else if (request.startDate == null && resume != null && cluster.equals(StartDate.CLUSTER)) {
-      request.startDate = Journal.startDate(resume);
+      request.set(RunOption.START_DATE, null);
+    } else if (!request.has(RunOption.START_DATE)
+        && resume != null
+        && cluster.equals(StartDate.CLUSTER)) {
+      request.set(RunOption.START_DATE, Journal.startDate(resume));
     }
     return request;
   }

@@ -14,6 +14,7 @@ import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ResultsIndex;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -251,14 +252,14 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   private List<Resolved> requested() throws IOException {
     RunRequest request = target.request(system);
-    request.settings = RingRuns.with(target.settings, ensembles);
+    request.set(RunOption.SETTINGS, RingRuns.with(target.settings, ensembles));
     request.workloads = workloads;
     request.faults = faults;
-    request.faultTimes = target.times();
-    request.concurrency = concurrency;
-    request.rate = rate;
-    request.timeLimit = timeLimit;
-    request.seed = seed;
+    target.setTimes(request);
+    request.set(RunOption.CONCURRENCY, concurrency);
+    request.set(RunOption.RATE, rate);
+    request.set(RunOption.TIME_LIMIT, timeLimit);
+    request.set(RunOption.SEED, seed);
     request.from = replay;
     return request.resolved();
   }

@@ -9,6 +9,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -59,7 +60,7 @@ final class SnapshotProbe {
     }
     Abilities.Tunable tunable =
         first.system().server().ability(Abilities.Tunable.class).orElseThrow();
-    int writes = tunable.writesToOutrun(request.settings);
+    int writes = tunable.writesToOutrun(request.settings());
     Optional<String> obstacle = obstacle(first, results, writes);
     if (obstacle.isPresent()) {
       return unchecked(results.getFirst(), obstacle.get());
@@ -90,14 +91,14 @@ final class SnapshotProbe {
 
   private Run.Checked run(TestDefinition first, Map<String, List<String>> varied, int writes)
       throws IOException, InterruptedException {
-    Map<String, String> settings = new TreeMap<>(request.settings);
+    Map<String, String> settings = new TreeMap<>(request.settings());
     varied.forEach((name, values) -> settings.putIfAbsent(name, values.getFirst()));
     FaultSchedule schedule = schedule(writes);
-    request.settings = settings;
+    request.set(RunOption.SETTINGS, settings);
     request.workloads = List.of(first.spec().workload());
     request.faults = schedule.kinds();
-    request.concurrency = CLIENTS;
-    request.rate = RATE;
+    request.set(RunOption.CONCURRENCY, CLIENTS);
+    request.set(RunOption.RATE, RATE);
     return Run.trial(schedule.in(request.tests().getFirst(), false), out, _ -> {}, false);
   }
 

@@ -5,6 +5,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.Capacity;
@@ -39,10 +40,10 @@ final class TargetOptions {
   @Nullable Instant startDate;
 
   @Option(names = "--fault-duration", paramLabel = "TIME")
-  private TimeRange faultDuration = TimeRange.NONE;
+  private @Nullable TimeRange faultDuration;
 
   @Option(names = "--fault-interval", paramLabel = "TIME")
-  private TimeRange faultInterval = TimeRange.NONE;
+  private @Nullable TimeRange faultInterval;
 
   @Option(names = "--steady-partitions")
   private boolean steadyPartitions;
@@ -112,12 +113,12 @@ final class TargetOptions {
   /** A request with these options and the system (null for the default). */
   RunRequest request(@Nullable String system) {
     RunRequest request = new RunRequest();
-    request.system = system;
-    request.cluster = cluster;
-    request.nodes = nodes;
-    request.bug = bug;
-    request.startDate = startDate;
-    request.settings = settings;
+    request.set(RunOption.SYSTEM, system);
+    request.set(RunOption.CLUSTER, cluster);
+    request.set(RunOption.NODES, nodes);
+    request.set(RunOption.BUG, bug);
+    request.set(RunOption.START_DATE, startDate);
+    request.set(RunOption.SETTINGS, settings);
     request.own = own();
     return request;
   }
@@ -128,7 +129,7 @@ final class TargetOptions {
       return;
     }
     RunRequest request = request(system);
-    request.startDate = null;
+    request.set(RunOption.START_DATE, null);
     var _ =
         request.place(
             words,
@@ -163,8 +164,17 @@ final class TargetOptions {
     return UsageException.within("--parallel", count, 1, MOST_PARALLEL);
   }
 
+  /** A suite fits the times to each of its runs, so {@link #request} leaves them out. */
+  void setTimes(RunRequest request) {
+    request.set(RunOption.FAULT_DURATION, faultDuration);
+    request.set(RunOption.FAULT_INTERVAL, faultInterval);
+    request.set(RunOption.STEADY_PARTITIONS, steadyPartitions);
+  }
+
   FaultPolicy times() {
-    return new FaultPolicy(faultDuration, faultInterval, true).steadyIf(steadyPartitions);
+    RunRequest request = new RunRequest();
+    setTimes(request);
+    return request.over(RunRequest.DEFAULTS).faultPolicy();
   }
 
   /** An unset shell variable must not make a script test the reference server instead. */

@@ -19,6 +19,7 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -108,8 +109,8 @@ public final class TryCommand extends Subcommand {
   private RunRequest request(RunSpec.Own own) {
     RunRequest request = new RunRequest();
     request.own = own;
-    request.cluster = cluster;
-    request.settings = settings;
+    request.set(RunOption.CLUSTER, cluster);
+    request.set(RunOption.SETTINGS, settings);
     return request;
   }
 
@@ -118,9 +119,9 @@ public final class TryCommand extends Subcommand {
     RunRequest request = request(own);
     request.workloads = workloads;
     request.faults = faults;
-    request.concurrency = CLIENTS;
-    request.rate = RATE;
-    request.timeLimit = LENGTH.plus(PER_ACTION.multipliedBy(faults.size() - 1L));
+    request.set(RunOption.CONCURRENCY, CLIENTS);
+    request.set(RunOption.RATE, RATE);
+    request.set(RunOption.TIME_LIMIT, LENGTH.plus(PER_ACTION.multipliedBy(faults.size() - 1L)));
     return request.tests();
   }
 

@@ -189,7 +189,12 @@ final class VerdictTextTest {
 
   private static String text(Judgement judgement, String bug, Map<String, String> unavailable) {
     RunSpec spec =
-        RunSpec.of("reference").withCluster("sim").withWorkload("set").withClients(2, 0, 1_000).withSeed(7).withBug(bug);
+        RunSpec.of("reference")
+            .withCluster("sim")
+            .withWorkload("set")
+            .withClients(2, 0, 1_000)
+            .withSeed(7)
+            .withBug(bug);
     var description = new RunDescription(spec, List.of(), "", Map.of(), List.of(), unavailable);
     RunResult judged =
         new RunResult(

@@ -32,6 +32,14 @@ public record FaultPolicy(
     this(duration, interval, keepsData, List.of(), false, false);
   }
 
+  public FaultPolicy withDuration(TimeRange other) {
+    return new FaultPolicy(other, interval, keepsData, swarm, steady, optional);
+  }
+
+  public FaultPolicy withInterval(TimeRange other) {
+    return new FaultPolicy(duration, other, keepsData, swarm, steady, optional);
+  }
+
   /** This policy with stretches of these kinds. */
   public FaultPolicy withSwarm(List<String> kinds) {
     return new FaultPolicy(duration, interval, keepsData, kinds, steady, optional);

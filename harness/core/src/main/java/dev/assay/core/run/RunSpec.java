@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * All options of a run, in sections. Stored with the run so that it can be repeated: each component
- * of {@link RunTarget}, {@link Own} and {@link RunLoad} is a field of {@code run.json}, so a new one
- * must be {@code Omissible}, and none may be renamed.
+ * of {@link RunTarget}, {@link Own} and {@link RunLoad} is a field of {@code run.json}, so a new
+ * one must be {@code Omissible}, and none may be renamed.
  *
  * @param own the user-supplied parts; {@link Own#NONE} if everything is built in
  * @param faults the fault kinds, sorted, with groups expanded; empty for none
@@ -123,7 +123,19 @@ public record RunSpec(
     }
 
     private Own with(String plugin, String consistency, String file, List<String> hosts) {
-      return new Own(endpoints, client, plugin, server, consistency, faultCommands, nodeNames, faultTimeoutMillis, connect, file, compose, hosts);
+      return new Own(
+          endpoints,
+          client,
+          plugin,
+          server,
+          consistency,
+          faultCommands,
+          nodeNames,
+          faultTimeoutMillis,
+          connect,
+          file,
+          compose,
+          hosts);
     }
 
     /** The equivalent command-line options, one word per element. */

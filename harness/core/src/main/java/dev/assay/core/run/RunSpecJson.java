@@ -1,25 +1,19 @@
 package dev.assay.core.run;
 
-import tools.jackson.databind.node.ObjectNode;
-import java.util.stream.Stream;
-import dev.assay.core.run.RunSpec.RunLoad;
-import dev.assay.core.run.RunSpec.RunTarget;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec.RunLoad;
+import dev.assay.core.run.RunSpec.RunTarget;
 import java.io.IOException;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -27,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes {@code run.json}. Fields may be added, never renamed; unknown ones are ignored.
@@ -105,7 +100,14 @@ public final class RunSpecJson {
 
   public static String toText(RunDescription run) {
     RunSpec spec = run.spec();
-    var other = new OtherFields(spec.seed(), spec.variety().entries(), run.started(), run.versions(), run.hosted(), run.plan());
+    var other =
+        new OtherFields(
+            spec.seed(),
+            spec.variety().entries(),
+            run.started(),
+            run.versions(),
+            run.hosted(),
+            run.plan());
     ObjectNode json = MAPPER.createObjectNode();
     Stream.of(spec.target(), spec.own(), spec.load(), FaultFields.of(run), other)
         .forEach(section -> json.setAll(MAPPER.<ObjectNode>valueToTree(section)));
@@ -152,7 +154,14 @@ public final class RunSpecJson {
     Map<String, String> unavailable = new TreeMap<>();
     faults.faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
     other.plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
-    return new RunDescription(spec.withStartDate(date), faults.faultWords, other.started, other.versions, other.plan, unavailable, other.virtual);
+    return new RunDescription(
+        spec.withStartDate(date),
+        faults.faultWords,
+        other.started,
+        other.versions,
+        other.plan,
+        unavailable,
+        other.virtual);
   }
 
   /** Reads the fields of one section, which stand beside those of all others. */

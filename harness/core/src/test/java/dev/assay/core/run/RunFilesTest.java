@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunFilesTest {
   private static final Instant STARTED = Instant.parse("2026-03-04T05:06:07.890Z");
-  private static final RunSpec SPEC =
-      RunSpec.of("reference").withSeed(7);
+  private static final RunSpec SPEC = RunSpec.of("reference").withSeed(7);
 
   @TempDir private Path results;
 

@@ -14,7 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RunSpecJsonTest {
   private static final RunDescription RUN =
       new RunDescription(
-          RunSpec.of("reference").withNodes(5).withFaults(List.of("kill", "partition")).withClients(20, 12.5, 30_000).withSeed(Long.MIN_VALUE).withBug("lost-write").withSettings(Map.of("broadcast", "zab")),
+          RunSpec.of("reference")
+              .withNodes(5)
+              .withFaults(List.of("kill", "partition"))
+              .withClients(20, 12.5, 30_000)
+              .withSeed(Long.MIN_VALUE)
+              .withBug("lost-write")
+              .withSettings(Map.of("broadcast", "zab")),
           List.of("mixed"),
           "2026-03-04T05:06:07Z",
           Map.of("assay", "0.1.0"),
@@ -65,7 +71,12 @@ class RunSpecJsonTest {
             "",
             List.of());
     RunSpec mine =
-        RunSpec.of("own").withCluster("endpoints").withNodes(2).withClients(3, 0, 100).withSeed(7).withOwn(own);
+        RunSpec.of("own")
+            .withCluster("endpoints")
+            .withNodes(2)
+            .withClients(3, 0, 100)
+            .withSeed(7)
+            .withOwn(own);
     RunDescription run =
         new RunDescription(mine, List.of("none"), RUN.started(), Map.of(), List.of(), Map.of());
     assertThat(RunSpecJson.parse(RunSpecJson.toText(run))).isEqualTo(run);

@@ -1,6 +1,5 @@
 package dev.assay.core.run;
 
-import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 final class VarietyTest {
@@ -27,7 +27,9 @@ final class VarietyTest {
 
   @Test
   void anElectionAlwaysFitsIntoAShortTimeout() {
-    assertThat(DRAWN).extracting(Variety::timing).allMatch(it -> 4 * it.latency().most() + 12 * it.sync().most() < 60_000);
+    assertThat(DRAWN)
+        .extracting(Variety::timing)
+        .allMatch(it -> 4 * it.latency().most() + 12 * it.sync().most() < 60_000);
   }
 
   @Test
@@ -56,7 +58,9 @@ final class VarietyTest {
     String shared = "latencyMicros=70-90, preemption=3, keys=2";
     assertThat(json.readValue(first + "}", Variety.class).text()).isEqualTo(shared);
     assertThat(json.readValue(first + later, Variety.class).text())
-        .isEqualTo(shared + ", with=deletes, without=cas, tuning=snap:7, valueBytes=99, classArchive=true");
+        .isEqualTo(
+            shared
+                + ", with=deletes, without=cas, tuning=snap:7, valueBytes=99, classArchive=true");
     assertThat(json.<JsonNode>valueToTree(json.readValue(first + later, Variety.class)))
         .isEqualTo(json.readTree(first + later));
   }

@@ -11,7 +11,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.view.ClusterView;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class FaultGateTest {
@@ -31,7 +30,12 @@ final class FaultGateTest {
   @Test
   void aPacedFaultWaitsTenSecondsFromTheFirstCallForAnAnswer() {
     RunSpec spec =
-        RunSpec.of("fake").withCluster("sim").withWorkload("set").withFaults(List.of("kill")).withClients(1, 1, 60_000).withSeed(1)
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload("set")
+            .withFaults(List.of("kill"))
+            .withClients(1, 1, 60_000)
+            .withSeed(1)
             .withFaultPolicy(new FaultPolicy(new TimeRange(100, 100), TimeRange.NONE, true));
     Journal journal = new Journal(world.driver, world.history::add);
     FaultGate gate =

@@ -335,7 +335,11 @@ final class World {
   Runner runner(RunnerSettings settings, HistorySink sink) {
     long limit = settings.timeLimitNanos() / MILLI;
     RunSpec spec =
-        RunSpec.of("fake").withCluster("sim").withFaults(List.of("kill")).withClients(10, rate, limit).withSeed(seed);
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withFaults(List.of("kill"))
+            .withClients(10, rate, limit)
+            .withSeed(seed);
     Client.Factory factory =
         (process, _) -> {
           if (factoryThrows) {

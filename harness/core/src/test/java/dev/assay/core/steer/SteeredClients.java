@@ -67,7 +67,12 @@ final class SteeredClients {
 
   /** Without keys, the workload is one whose clients hold sessions. */
   SteeredClients(boolean keyed) {
-    var spec = RunSpec.of("fake").withCluster("sim").withWorkload("keys").withClients(SLOTS, RATE, 1).withSeed(1);
+    var spec =
+        RunSpec.of("fake")
+            .withCluster("sim")
+            .withWorkload("keys")
+            .withClients(SLOTS, RATE, 1)
+            .withSeed(1);
     var workload = new Keys(keyed);
     var elections = new Elections(view, nodes, () -> {});
     steering = new ClientSteering(spec, workload, workload.from(0), view, elections);

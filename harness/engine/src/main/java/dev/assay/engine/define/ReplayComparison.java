@@ -1,12 +1,13 @@
 package dev.assay.engine.define;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.ProgramChecksums;
+import dev.assay.engine.RunOption;
+import dev.assay.engine.RunOption.Trait;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,8 +31,18 @@ record ReplayComparison(RunRequest request, RunDescription earlier, RunFiles fil
 
   /** {@code asked} is the earlier run with the request's servers, workload and load. */
   Replay with(RunSpec asked, TestSetup setup) throws IOException {
-    List<String> changes = changes(asked);
-    List<String> obstacles = otherPlan(asked);
+    List<String> changes = new ArrayList<>();
+    List<String> obstacles = new ArrayList<>();
+    RunSpec named = asNamed(asked);
+    for (RunOption<?> option : RunOption.all()) {
+      if (request.has(option) || !option.has(Trait.DERIVED)) {
+        option.uses(named).stream()
+            .filter(words -> !option.uses(earlier.spec()).contains(words))
+            .map(ReplayComparison::text)
+            .forEach((option.has(Trait.SHAPES_FAULTS) ? obstacles : changes)::add);
+      }
+    }
+    changes.addAll(changes(earlier.spec().own(), asked.own()));
     if (CrashState.in(files.folder()).isPresent()) {
       // Its only fault is the crash, whose state no option can alter.
       changes.addAll(obstacles);
@@ -43,35 +53,20 @@ record ReplayComparison(RunRequest request, RunDescription earlier, RunFiles fil
     return new Replay(files, verdict(), changes, obstacles);
   }
 
-  /** The options from which the faults are drawn, as far as they differ. */
-  private List<String> otherPlan(RunSpec now) {
-    RunSpec old = earlier.spec();
-    FaultPolicy times = request.faultTimes.over(old.faultPolicy());
-    List<String> faults = request.faults;
-    List<String> found = new ArrayList<>();
-    if (request.system != null) {
-      note(found, "--system", old.system(), now.system());
-    }
-    note(found, "--cluster", old.cluster(), now.cluster());
-    note(found, "--nodes", old.nodes(), now.nodes());
-    note(found, "--workload", old.workload(), now.workload());
-    note(found, "--seed", old.seed(), now.seed());
-    if (!faults.isEmpty() && !faults.equals(earlier.faultWords()) && !faults.equals(old.faults())) {
-      found.add("other --faults");
-    }
-    if (old.timeLimitMillis() != now.timeLimitMillis()) {
-      found.add("another --time-limit");
-    }
-    if (!times.duration().equals(old.faultPolicy().duration())) {
-      found.add("another --fault-duration");
-    }
-    if (!times.interval().equals(old.faultPolicy().interval())) {
-      found.add("another --fault-interval");
-    }
-    if (times.steady() != old.faultPolicy().steady()) {
-      found.add("--steady-partitions");
-    }
-    return found;
+  /**
+   * The run with only the settings that the request names, and with its words for other faults. A
+   * secret is stored as a mask, and so never counts as changed.
+   */
+  private RunSpec asNamed(RunSpec asked) {
+    Map<String, String> settings = new TreeMap<>(asked.settings());
+    settings.keySet().retainAll(request.settings().keySet());
+    boolean same = request.faults.isEmpty() || request.faults.equals(earlier.faultWords());
+    return asked.withSettings(settings).withFaults(same ? asked.faults() : request.faults);
+  }
+
+  private static String text(List<String> words) {
+    String text = String.join(" ", words).replaceFirst("^(--rate \\d+)\\.0$", "$1");
+    return words.contains("") ? text + "''" : text;
   }
 
   /** Why the changed system cannot take the recorded faults. */
@@ -88,31 +83,17 @@ record ReplayComparison(RunRequest request, RunDescription earlier, RunFiles fil
     return setup.hosting().againstStretches(now).filter(_ -> !now.faultPolicy().swarm().isEmpty());
   }
 
-  private List<String> changes(RunSpec now) throws IOException {
-    RunSpec old = earlier.spec();
+  private List<String> changes(RunSpec.Own old, RunSpec.Own now) throws IOException {
     List<String> found = new ArrayList<>();
-    for (String key : new TreeSet<>(request.settings.keySet())) {
-      // A secret is stored as a mask, and so never counts as changed.
-      String value = now.settings().get(key);
-      if (value != null && !value.equals(old.settings().get(key))) {
-        found.add("--set " + key + "=" + value);
-      }
-    }
-    note(found, "--bug", old.bug(), now.bug());
-    note(found, "--rate", old.rate(), now.rate());
-    note(found, "--concurrency", old.concurrency(), now.concurrency());
-    if (request.startDate != null) {
-      note(found, "--start-date", old.startDate(), now.startDate());
-    }
-    if (differs(old.own().file(), now.own().file())) {
+    if (differs(old.file(), now.file())) {
       found.add("the description");
     }
-    if (differs(old.own().plugin(), now.own().plugin())) {
+    if (differs(old.plugin(), now.plugin())) {
       found.add("the plugin");
     }
     // Commands may contain secrets, so only the options are named.
-    Map<String, String> before = options(old.own());
-    Map<String, String> after = options(now.own());
+    Map<String, String> before = options(old);
+    Map<String, String> after = options(now);
     after.entrySet().removeAll(before.entrySet());
     found.addAll(after.keySet());
     return found;
@@ -137,13 +118,6 @@ record ReplayComparison(RunRequest request, RunDescription earlier, RunFiles fil
       return !sums.get().matches(Path.of(old), Path.of(now));
     }
     return !Path.of(old).toAbsolutePath().normalize().equals(Path.of(now));
-  }
-
-  private static void note(List<String> found, String option, Object old, Object now) {
-    if (!old.equals(now)) {
-      String value = now instanceof Double ? now.toString().replaceFirst("\\.0$", "") : "" + now;
-      found.add(option + " " + (value.isEmpty() ? "''" : value));
-    }
   }
 
   private Verdict verdict() {

@@ -1,9 +1,16 @@
 package dev.assay.engine.define;
 
+import static dev.assay.engine.RunOption.BUG;
+import static dev.assay.engine.RunOption.CLUSTER;
+import static dev.assay.engine.RunOption.NODES;
+import static dev.assay.engine.RunOption.RATE;
+import static dev.assay.engine.RunOption.SEED;
+import static dev.assay.engine.RunOption.START_DATE;
+import static dev.assay.engine.RunOption.SYSTEM;
+import static dev.assay.engine.RunOption.TIME_LIMIT;
 import static dev.assay.engine.UsageException.refuse;
 import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
-import static java.util.Objects.requireNonNullElse;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
@@ -41,7 +48,6 @@ import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +71,13 @@ final class RequestResolver {
   private final RunRequest request;
   private final Optional<Description> file;
 
-  /** A run whose system and nodes are resolved; {@code notice} explains a changed hosting. */
+  /** The request's own values; those that it leaves open are the defaults. */
+  private final RunSpec given;
+
+  /**
+   * A run with the request's options, whose system and nodes are resolved; {@code notice} explains
+   * a changed hosting.
+   */
   private record Placed(RunSpec spec, TestSetup setup, String notice) {
     List<String> defaultFaults(List<String> listed) {
       FaultKinds.Means means = setup.means(spec);
@@ -79,18 +91,19 @@ final class RequestResolver {
   RequestResolver(RunRequest request) {
     this.request = request;
     this.file = Descriptions.of(request.own);
+    this.given = request.over(RunRequest.DEFAULTS);
   }
 
   List<Resolved> tests() throws IOException {
     if (request.from != null) {
       return replays(ReplayComparison.of(request, request.from));
     }
-    long seed = request.seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed;
-    RunSpec base = request.bug == null ? defaults().withSeed(seed) : exposing(request.bug, seed);
+    long seed = request.has(SEED) ? given.seed() : new SecureRandom().nextInt(Integer.MAX_VALUE);
+    RunSpec base = request.has(BUG) ? exposing(given.bug(), seed) : defaults().withSeed(seed);
     List<String> words =
-        request.bug == null
-            ? file.map(each -> each.defaults().faults()).orElse(List.of())
-            : base.faults();
+        request.has(BUG)
+            ? base.faults()
+            : file.map(each -> each.defaults().faults()).orElse(List.of());
     List<String> asked = or(request.faults, words);
     List<String> workloads = Descriptions.workloads(request.workloads, request.own);
     List<Resolved> all = new ArrayList<>();
@@ -108,7 +121,7 @@ final class RequestResolver {
   /** A run whose faults are drawn from its seed; the {@code usual} ones unless others are given. */
   private TestDefinition drawn(RunSpec base, Placed placed, String workload, List<String> usual)
       throws IOException {
-    boolean byDefault = request.faults.isEmpty() && request.from == null && request.bug == null;
+    boolean byDefault = request.faults.isEmpty() && request.from == null && !request.has(BUG);
     TestSetup setup = placed.setup();
     List<String> listed = or(request.faults, usual);
     List<String> named = byDefault ? placed.defaultFaults(listed) : listed;
@@ -188,9 +201,9 @@ final class RequestResolver {
 
   private RunSpec exposing(String bug, long seed) {
     Backend remote = request.own.hosts().isEmpty() ? null : Backends.HOSTS;
-    Backend hosting = request.cluster == null ? remote : Backends.named(request.cluster);
+    Backend hosting = request.has(CLUSTER) ? Backends.named(given.cluster()) : remote;
     boolean customized = !request.workloads.isEmpty() || !request.faults.isEmpty();
-    String system = requireNonNullElse(request.system, RunRequest.DEFAULTS.system());
+    String system = given.system();
     return SystemExtension.of(system)
         .orElseThrow(() -> noBugs(system, bug))
         .exposing(bug, hosting, customized, seed);
@@ -204,34 +217,32 @@ final class RequestResolver {
   private boolean sameCluster() {
     return request.from != null
         && request.faults.isEmpty()
-        && request.cluster == null
-        && request.nodes == null
-        && request.system == null
+        && !request.has(CLUSTER)
+        && !request.has(NODES)
+        && !request.has(SYSTEM)
         && request.own.equals(RunSpec.Own.NONE);
   }
 
   private Placed placed(RunSpec base) throws IOException {
+    RunSpec asked = request.over(base);
     RunSpec.Own own =
         OwnOptions.merged(
-            request.own, request.cluster == null ? base.own() : base.own().withHosts(List.of()));
-    Backend hosting = hosting(base, own);
-
-    SystemProvider supplied = supplied(base, own);
+            request.own, request.has(CLUSTER) ? base.own().withHosts(List.of()) : base.own());
+    Backend hosting = hosting(asked, own);
+    SystemProvider supplied = supplied(asked, own);
     if (supplied instanceof DescribedSystem described && own.compose().isEmpty()) {
       Descriptions.requireCluster(described.description(), hosting.name());
     }
     int others =
         supplied instanceof DescribedSystem it ? Descriptions.otherNodes(it.description()) : 0;
-    int nodes = nodes(base, own, others);
-    String name =
-        supplied == null ? requireNonNullElse(request.system, base.system()) : supplied.name();
     RunSpec spec =
-        base.withSystem(name)
+        asked
+            .withSystem(supplied == null ? asked.system() : supplied.name())
             .withCluster(hosting.name())
-            .withNodes(nodes)
+            .withNodes(nodes(asked, own, others))
             .withOwn(own)
-            .withVariety(base.variety().on(hosting.name()))
-            .withStartDate(startDate(base, hosting));
+            .withVariety(asked.variety().on(hosting.name()))
+            .withStartDate(startDate(asked, hosting));
     SystemProvider provider = TestSetup.provider(spec, supplied, hosting);
     boolean usersServers = request.containers != null || !own.compose().isEmpty();
     Map<String, String> settings =
@@ -239,14 +250,11 @@ final class RequestResolver {
     if (!usersServers && own.endpoints().isEmpty()) {
       settings.putAll(provider.settingsFor(request.faults));
     }
-    settings.putAll(base.settings());
-    settings.putAll(request.settings);
+    settings.putAll(asked.settings());
     refuse(
         !own.endpoints().isEmpty() && !settings.isEmpty() && !(provider instanceof ProtocolSystem),
         "--set" + NOT_FOR_ENDPOINTS);
-    spec =
-        spec.withSettings(TestSetup.hidden(provider, settings))
-            .withBug(requireNonNullElse(request.bug, base.bug()));
+    spec = spec.withSettings(TestSetup.hidden(provider, settings));
     return new Placed(spec, loaded(spec, provider, supplied == null, hosting), "");
   }
 
@@ -271,24 +279,21 @@ final class RequestResolver {
     boolean virtual =
         !lacking.containsKey(FaultKind.BIT_FLIP.word()) && Backends.VIRTUAL.unavailable().isEmpty();
     EnvironmentException.refuse(
-        !virtual || request.cluster != null || !cluster.equals(Backends.NAMESPACE.name()),
+        !virtual || request.has(CLUSTER) || !cluster.equals(Backends.NAMESPACE.name()),
         "%s; %sname the faults to test in --faults"
             .formatted(lack, virtual ? "use --cluster virtual, or " : ""));
     Placed moved = placed(base.withCluster(StartDate.CLUSTER));
     return new Placed(moved.spec(), moved.setup(), "using virtual time, because " + lack);
   }
 
-  private String startDate(RunSpec base, Backend hosting) {
+  private String startDate(RunSpec asked, Backend hosting) {
     if (!hosting.name().equals(StartDate.CLUSTER)) {
-      refuse(request.startDate != null, StartDate.OPTION + " needs --cluster virtual");
+      refuse(request.has(START_DATE), StartDate.OPTION + " needs --cluster virtual");
       return "";
     }
-    if (request.startDate != null) {
-      return request.startDate.toString();
-    }
-    return base.startDate().isEmpty()
+    return asked.startDate().isEmpty()
         ? StartDate.after(new Stopwatch().began()).toString()
-        : base.startDate();
+        : asked.startDate();
   }
 
   /** Loads the system, and rejects a bug, settings or a hosting that it does not support. */
@@ -307,8 +312,8 @@ final class RequestResolver {
     TestSetup setup = TestSetup.of(spec, provider, hosting, inProcess ? request.rerun : "");
     if (builtIn) {
       var known = setup.system().server().ability(SystemExtension.KnownSettings.class);
-      known.ifPresent(settings -> settings.require(request.settings));
-      setup.requireTestedSecurity(request.settings.keySet(), spec.settings());
+      known.ifPresent(settings -> settings.require(given.settings()));
+      setup.requireTestedSecurity(given.settings().keySet(), spec.settings());
     } else {
       refuse(
           !(provider instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),
@@ -317,18 +322,15 @@ final class RequestResolver {
     return setup;
   }
 
-  /** Adds the workload, the clients and the seed. A new hosting may limit the usual rate. */
+  /** Adds the workload, and validates the load. A new hosting may limit the usual rate. */
   private RunSpec withLoad(Placed placed, String workload, boolean sameHosting) {
-    RunSpec base = placed.spec();
-    int clients = requireNonNullElse(request.concurrency, base.concurrency());
-    double usual = sameHosting ? base.rate() : placed.setup().hosting().rate(base.rate());
-    double rate = requireNonNullElse(request.rate, usual);
+    RunSpec spec = placed.spec();
+    double rate =
+        sameHosting || request.has(RATE) ? spec.rate() : placed.setup().hosting().rate(spec.rate());
     refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
-    Duration limit = request.timeLimit;
-    long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
-    return base.withWorkload(placed.setup().workloads().named(workload).name())
-        .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
-        .withSeed(requireNonNullElse(request.seed, base.seed()));
+    return spec.withWorkload(placed.setup().workloads().named(workload).name())
+        .withConcurrency(within("--concurrency", spec.concurrency(), 1, MOST_CLIENTS))
+        .withRate(rate);
   }
 
   /** Adds the workload, the clients and the faults. */
@@ -337,29 +339,28 @@ final class RequestResolver {
     FaultKinds.Means means = placed.setup().means(base);
     List<String> exact = sameCluster() ? means.naming(words) : words;
     Backend hosting = placed.setup().hosting();
-    Duration limit = request.timeLimit;
     Workload workload = placed.setup().workloads().named(name);
     RunSpec spec =
         withLoad(placed, name, sameCluster())
             .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)));
     FaultPolicy earlier = base.faultPolicy();
-    boolean sameTimes = request.from != null && !request.faultTimes.paced();
-    if (sameCluster() && sameTimes && limit == null) {
+    boolean sameTimes = request.from != null && !given.faultPolicy().paced();
+    if (sameCluster() && sameTimes && !request.has(TIME_LIMIT)) {
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
       FaultPolicy same =
           new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData())
-              .steadyIf(earlier.steady() || request.faultTimes.steady())
+              .steadyIf(earlier.steady())
               .optionalIf(earlier.optional() && spec.faults().equals(base.faults()));
       return FittedRun.repeating(hosting, workload, spec.withFaultPolicy(same), base);
     }
     FaultPolicy asked =
-        earlier.swarm().isEmpty() ? request.faultTimes.over(earlier) : request.faultTimes;
-    FaultFit fit = new FaultFit(asked, limit != null || sameTimes);
+        earlier.swarm().isEmpty() ? given.faultPolicy().over(earlier) : given.faultPolicy();
+    FaultFit fit = new FaultFit(asked, request.has(TIME_LIMIT) || sameTimes);
     return unlessGiven(() -> FittedRun.of(hosting, workload, fit, spec, words, means.usual()));
   }
 
   /** The size of the main group, beside {@code others} nodes of other groups. */
-  private int nodes(RunSpec base, RunSpec.Own own, int others) throws IOException {
+  private int nodes(RunSpec asked, RunSpec.Own own, int others) throws IOException {
     if (!own.compose().isEmpty()) {
       refuse(others > 0, "--compose cannot start a description's groups: use --cluster docker");
       return within(
@@ -370,33 +371,33 @@ final class RequestResolver {
     }
     if (!own.hosts().isEmpty()) {
       int hosts = own.hosts().size();
-      int needed = others + requireNonNullElse(request.nodes, 1);
+      int needed = others + (request.has(NODES) ? asked.nodes() : 1);
       refuse(
           others > 0 && hosts < needed,
           "each node of each group needs a host of its own: give at least %d --hosts, not %d"
               .formatted(needed, hosts));
       int most = within("the number of --hosts", hosts, 1, MOST_NODES + others) - others;
-      int usual = request.from == null ? most : base.nodes();
-      return within("on these hosts, --nodes", requireNonNullElse(request.nodes, usual), 1, most);
+      boolean open = request.from == null && !request.has(NODES);
+      return within("on these hosts, --nodes", open ? most : asked.nodes(), 1, most);
     }
-    int usual = request.containers == null ? base.nodes() : request.containers.ids().size();
-    return within("--nodes", requireNonNullElse(request.nodes, usual), 1, MOST_NODES);
+    int nodes = request.containers == null ? asked.nodes() : request.containers.ids().size();
+    return within("--nodes", nodes, 1, MOST_NODES);
   }
 
-  private Backend hosting(RunSpec base, RunSpec.Own own) {
-    boolean serversGiven = request.cluster != null || request.nodes != null || request.bug != null;
+  private Backend hosting(RunSpec asked, RunSpec.Own own) {
+    boolean serversGiven = request.has(CLUSTER) || request.has(NODES) || request.has(BUG);
     if (!own.compose().isEmpty()) {
       refuse(serversGiven, "--compose defines the servers: omit --cluster, --nodes and --bug");
       return Backends.COMPOSE;
     }
     if (!own.endpoints().isEmpty()) {
-      refuse(request.cluster != null, "--cluster" + NOT_FOR_ENDPOINTS);
-      refuse(request.nodes != null, "--nodes" + NOT_FOR_ENDPOINTS);
-      refuse(request.bug != null || !base.bug().isEmpty(), "--bug" + NOT_FOR_ENDPOINTS);
+      refuse(request.has(CLUSTER), "--cluster" + NOT_FOR_ENDPOINTS);
+      refuse(request.has(NODES), "--nodes" + NOT_FOR_ENDPOINTS);
+      refuse(request.has(BUG) || !asked.bug().isEmpty(), "--bug" + NOT_FOR_ENDPOINTS);
       return Backends.ENDPOINTS;
     }
     if (!own.hosts().isEmpty()) {
-      refuse(request.cluster != null, "--hosts sets where the nodes run: omit --cluster");
+      refuse(request.has(CLUSTER), "--hosts sets where the nodes run: omit --cluster");
       return Backends.HOSTS;
     }
     if (request.containers != null) {
@@ -405,24 +406,24 @@ final class RequestResolver {
           "the test's containers define the cluster: omit the options cluster, nodes and bug");
       return new BorrowedBackend(request.containers);
     }
-    Backend named = Backends.named(requireNonNullElse(request.cluster, base.cluster()));
+    Backend named = Backends.named(asked.cluster());
     refuse(!named.notSelectable().isEmpty(), named.notSelectable());
     return named;
   }
 
   /** The user-supplied system; null for a built-in one. */
-  private @Nullable SystemProvider supplied(RunSpec base, RunSpec.Own own) throws IOException {
-    String name = request.system;
-    refuse(!own.client().isEmpty() && name != null, "give either --client or --system");
-    refuse(!own.file().isEmpty() && name != null, "give either --file or --system");
+  private @Nullable SystemProvider supplied(RunSpec asked, RunSpec.Own own) throws IOException {
+    boolean named = request.has(SYSTEM);
+    refuse(!own.client().isEmpty() && named, "give either --client or --system");
+    refuse(!own.file().isEmpty() && named, "give either --file or --system");
     OwnServer server = request.server;
     if (server != null) {
       return unlessGiven(() -> new SystemAdapter(new OwnSystem(server, request.lease)));
     }
     if (request.containers != null) {
-      return Systems.client(requireNonNullElse(name, base.system()));
+      return Systems.client(asked.system());
     }
-    boolean same = name == null && own.plugin().equals(base.own().plugin());
-    return Systems.supplied(own, same ? base.system() : name);
+    boolean samePlugin = own.plugin().equals(asked.own().plugin());
+    return Systems.supplied(own, named || samePlugin ? asked.system() : null);
   }
 }

@@ -1,44 +1,38 @@
 package dev.assay.engine.define;
 
 import dev.assay.cluster.docker.UsersContainers;
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.plugin.OwnServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a command or a Java test. The caller sets those that the user has given; null or
- * empty ones come from an earlier run or from the defaults. Not thread-safe.
+ * The options of a command or a Java test. The caller sets those that the user has given; the
+ * others come from an earlier run, a description or the defaults. Not thread-safe.
  */
 public final class RunRequest {
 
   /** The default run, but without faults. */
   public static final RunSpec DEFAULTS = RunSpec.of(RepeatCommand.DEFAULT_SYSTEM);
 
-  public @Nullable String system;
-  public @Nullable String cluster;
-  public @Nullable Integer nodes;
-  public @Nullable String bug;
-  public Map<String, String> settings = Map.of();
+  private final Map<RunOption<?>, UnaryOperator<RunSpec>> given = new HashMap<>();
+
   public RunSpec.Own own = RunSpec.Own.NONE;
   public List<String> workloads = List.of();
-  public @Nullable Integer concurrency;
-  public @Nullable Double rate;
-  public @Nullable Duration timeLimit;
-  public @Nullable Long seed;
-  public @Nullable Instant startDate;
+
+  /** Kinds and groups of faults. */
   public List<String> faults = List.of();
-  public FaultPolicy faultTimes = FaultPolicy.DEFAULT;
 
   /** The folder of an earlier run to repeat. */
   public @Nullable Path from;
@@ -54,6 +48,33 @@ public final class RunRequest {
 
   /** The command that repeats a Java test, without the seed. */
   public String rerun = "";
+
+  /** Sets an option; null leaves it open. */
+  public <T> void set(RunOption<T> option, @Nullable T value) {
+    if (value == null) {
+      given.remove(option);
+    } else {
+      given.put(option, run -> option.apply(run, value));
+    }
+  }
+
+  public boolean has(RunOption<?> option) {
+    return given.containsKey(option);
+  }
+
+  /** The base with the options that are {@linkplain #set set}. */
+  public RunSpec over(RunSpec base) {
+    RunSpec run = base;
+    for (UnaryOperator<RunSpec> option : given.values()) {
+      run = option.apply(run);
+    }
+    return run;
+  }
+
+  /** The settings that the user has given. */
+  public Map<String, String> settings() {
+    return over(DEFAULTS).settings();
+  }
 
   /** One test per workload, ready to run here. Throws {@link UsageException} if invalid. */
   public List<TestDefinition> tests() throws IOException {

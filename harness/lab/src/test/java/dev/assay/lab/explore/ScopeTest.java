@@ -159,7 +159,8 @@ final class ScopeTest {
     Target target = Searches.virtual();
     assertThat(LongStream.range(0, 300))
         .map(seed -> target.varied(Trial.of("revisions"), new SplittableRandom(seed)))
-        .filteredOn(it -> Objects.requireNonNull(it.shape().variety()).features().without().isEmpty())
+        .filteredOn(
+            it -> Objects.requireNonNull(it.shape().variety()).features().without().isEmpty())
         .hasSizeBetween(75, 130);
   }
 

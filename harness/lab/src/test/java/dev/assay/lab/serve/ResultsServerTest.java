@@ -41,8 +41,7 @@ final class ResultsServerTest {
     Files.createSymbolicLink(results.resolve("out"), folder.resolve("secret"));
     Files.createSymbolicLink(results.resolve("latest"), Path.of("set-none-reference/run 1"));
     Files.writeString(run.resolve("report.html"), "<p>the report");
-    RunSpec spec =
-        RunSpec.of("reference").withWorkload("set").withClients(1, 0, 1_000).withSeed(5);
+    RunSpec spec = RunSpec.of("reference").withWorkload("set").withClients(1, 0, 1_000).withSeed(5);
     RunSpecJson.write(
         run.resolve("run.json"),
         new RunDescription(spec, List.of(), "2026-11-20T10:00:00Z", Map.of(), List.of(), Map.of()));

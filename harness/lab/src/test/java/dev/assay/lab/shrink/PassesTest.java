@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Stretches and schedules, on a system that fails whenever a plan has certain faults. */
 class PassesTest {
-  private static final RunSpec SPEC =
-      RunSpec.of("reference").withWorkload("set").withSeed(7);
+  private static final RunSpec SPEC = RunSpec.of("reference").withWorkload("set").withSeed(7);
   private static final long MILLI = 1_000_000;
 
   private final List<ShrinkCandidate> tried = new CopyOnWriteArrayList<>();

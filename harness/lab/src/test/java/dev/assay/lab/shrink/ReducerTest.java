@@ -31,8 +31,7 @@ class ReducerTest {
   }
 
   private static ShrinkCandidate original() {
-    RunSpec spec =
-        RunSpec.of("reference").withWorkload("set").withSeed(7);
+    RunSpec spec = RunSpec.of("reference").withWorkload("set").withSeed(7);
     return new ShrinkCandidate(
         spec,
         List.of(

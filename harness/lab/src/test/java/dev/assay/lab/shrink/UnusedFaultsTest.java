@@ -19,7 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UnusedFaultsTest {
   private static final RunSpec SPEC =
-      RunSpec.of("reference").withCluster("virtual").withWorkload("set").withConcurrency(6).withSeed(7);
+      RunSpec.of("reference")
+          .withCluster("virtual")
+          .withWorkload("set")
+          .withConcurrency(6)
+          .withSeed(7);
 
   private static final String STRETCHES =
       "kill 0 10 stretch=1 roles=leader; pause 20 10 stretch=2 roles=leader await=writes:1;"

@@ -52,7 +52,11 @@ final class Requests {
 
   static PlannedRun planned(String workload, long seed, String... faults) {
     RunSpec spec =
-        RunSpec.of("reference").withWorkload(workload).withFaults(List.of(faults)).withClients(8, 0, 8_000).withSeed(seed);
+        RunSpec.of("reference")
+            .withWorkload(workload)
+            .withFaults(List.of(faults))
+            .withClients(8, 0, 8_000)
+            .withSeed(seed);
     return new PlannedRun(spec, List.of(faults));
   }
 

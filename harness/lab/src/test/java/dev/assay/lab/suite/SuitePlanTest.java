@@ -146,7 +146,8 @@ final class SuitePlanTest {
 
     assertThat(kinds(of("lock", runs))).filteredOn(kind -> kind.startsWith("client-")).hasSize(7);
     assertThat(kinds(of("set", runs))).noneMatch(kind -> kind.startsWith("client-"));
-    assertThat(of("lock", runs)).allMatch(run -> run.spec().variety().features().chosen().contains("leases"));
+    assertThat(of("lock", runs))
+        .allMatch(run -> run.spec().variety().features().chosen().contains("leases"));
   }
 
   @ParameterizedTest

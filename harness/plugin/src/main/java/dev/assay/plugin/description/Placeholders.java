@@ -1,9 +1,8 @@
 package dev.assay.plugin.description;
 
-import dev.assay.core.run.Features;
 import dev.assay.checker.KnownNames;
 import dev.assay.core.run.Arguments;
-import dev.assay.core.run.Variety;
+import dev.assay.core.run.Features;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.nio.file.Path;
 import java.util.ArrayList;

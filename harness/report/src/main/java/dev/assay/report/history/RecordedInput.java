@@ -62,7 +62,12 @@ public final class RecordedInput {
       notes.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
     }
     RunSpec spec =
-        RunSpec.of(name).withCluster(CLUSTER).withNodes(0).withWorkload(checkedAs).withClients(rows(history), 0, 0).withSettings(notes);
+        RunSpec.of(name)
+            .withCluster(CLUSTER)
+            .withNodes(0)
+            .withWorkload(checkedAs)
+            .withClients(rows(history), 0, 0)
+            .withSettings(notes);
     return new ReportInput(
         spec,
         shown,

@@ -123,7 +123,8 @@ public final class RandomSimulation {
 
   /** Whether a run's clients are resident, and hold their locks for the length of a session. */
   static boolean hasLeases(RunSpec spec) {
-    return spec.variety().features().chosen().contains(LEASES) && Workloads.offersLeases(spec.workload());
+    return spec.variety().features().chosen().contains(LEASES)
+        && Workloads.offersLeases(spec.workload());
   }
 
   /** Draws the missing settings; throws {@link IllegalArgumentException} for an invalid one. */

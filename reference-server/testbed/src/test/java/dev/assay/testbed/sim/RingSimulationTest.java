@@ -18,7 +18,13 @@ final class RingSimulationTest {
   private static final Map<String, String> RING = RingRuns.with(Map.of(), 3);
 
   private static RunSpec spec(String workload, String... faults) {
-    return RunSpec.of("reference").withCluster("sim").withWorkload(workload).withFaults(List.of(faults)).withClients(6, 60, 10_000).withSeed(1).withSettings(RING);
+    return RunSpec.of("reference")
+        .withCluster("sim")
+        .withWorkload(workload)
+        .withFaults(List.of(faults))
+        .withClients(6, 60, 10_000)
+        .withSeed(1)
+        .withSettings(RING);
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.spi.Workload;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.RecordedRun;
@@ -44,17 +45,17 @@ class SimulatedStretchesTest {
 
   private static RunRequest request() {
     RunRequest request = new RunRequest();
-    request.cluster = RandomSimulation.CLUSTER;
-    request.seed = 1L;
-    request.concurrency = 6;
-    request.rate = 50.0;
-    request.timeLimit = Duration.ofSeconds(30);
+    request.set(RunOption.CLUSTER, RandomSimulation.CLUSTER);
+    request.set(RunOption.SEED, 1L);
+    request.set(RunOption.CONCURRENCY, 6);
+    request.set(RunOption.RATE, 50.0);
+    request.set(RunOption.TIME_LIMIT, Duration.ofSeconds(30));
     return request;
   }
 
   private static RunRequest request(String bug) {
     RunRequest request = request();
-    request.bug = bug;
+    request.set(RunOption.BUG, bug);
     request.workloads = List.of("register");
     request.faults = List.of("mixed");
     return request;
@@ -91,14 +92,14 @@ class SimulatedStretchesTest {
     RunRequest request = request();
     assertThat(stretchKinds(request)).isNotEmpty();
     String[] pair = setting.split("=", 2);
-    request.settings = Map.of(pair[0], pair[1]);
+    request.set(RunOption.SETTINGS, Map.of(pair[0], pair[1]));
     assertThat(stretchKinds(request)).isEmpty();
   }
 
   @Test
   void aSeededBugKeepsItsTimedPlanUnlessFaultsAreGiven() throws IOException {
     RunRequest request = request();
-    request.bug = "quorum-short";
+    request.set(RunOption.BUG, "quorum-short");
     assertThat(stretchKinds(request)).isEmpty();
     assertThat(stretchKinds(request("quorum-short"))).isNotEmpty();
   }
@@ -130,13 +131,13 @@ class SimulatedStretchesTest {
         .noneMatch(spec -> spec.faultPolicy().swarm().isEmpty());
     RunSpec spec = changed.getFirst();
     RunRequest same = request();
-    same.seed = spec.seed();
-    same.nodes = spec.nodes();
+    same.set(RunOption.SEED, spec.seed());
+    same.set(RunOption.NODES, spec.nodes());
     same.faults = spec.faults();
-    same.concurrency = spec.concurrency();
-    same.rate = spec.rate();
-    same.timeLimit = Duration.ofMillis(spec.timeLimitMillis());
-    same.settings = spec.settings();
+    same.set(RunOption.CONCURRENCY, spec.concurrency());
+    same.set(RunOption.RATE, spec.rate());
+    same.set(RunOption.TIME_LIMIT, Duration.ofMillis(spec.timeLimitMillis()));
+    same.set(RunOption.SETTINGS, spec.settings());
     assertThat(test(same).spec()).isEqualTo(spec);
   }
 
@@ -155,7 +156,7 @@ class SimulatedStretchesTest {
   void stretchesAloneExposeASeededBug(String bug) throws IOException {
     RunRequest request = request(bug);
     // A run of 30 s has about ten elections, and finds this bug in only half of the seeds.
-    request.seed = bug.equals("sync-no-quorum") ? 3L : 1L;
+    request.set(RunOption.SEED, bug.equals("sync-no-quorum") ? 3L : 1L);
     RunSpec spec = test(request).spec();
     Simulation.Result result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.IGNORED);
     assertThat(result.judgement().verdict()).isEqualTo(Verdict.INVALID);
@@ -194,9 +195,9 @@ class SimulatedStretchesTest {
   void clientsWithSessionsWorkThroughStretchesWithoutAnAlarm(String workload) throws IOException {
     for (long seed = 1; seed <= Math.max(1, SEEDS / 6); seed++) {
       RunRequest request = request();
-      request.seed = seed * 100 + workload.length();
-      request.timeLimit = Duration.ofSeconds(90);
-      request.rate = 20.0;
+      request.set(RunOption.SEED, seed * 100 + workload.length());
+      request.set(RunOption.TIME_LIMIT, Duration.ofSeconds(90));
+      request.set(RunOption.RATE, 20.0);
       request.faults = List.of("mixed");
       assertValid(Simulation.run(test(request).spec().withWorkload(workload)));
     }

@@ -83,7 +83,12 @@ class SimulationTest {
   void aRollingUpgradeIsInvisibleToClients() {
     for (long seed = 1; seed <= 10; seed++) {
       RunSpec spec =
-          RunSpec.of("reference").withCluster("sim").withWorkload("set").withFaults(List.of("kill-leader", "partition-one", "rolling-restart", "upgrade")).withClients(5, 100, 20_000).withSeed(seed);
+          RunSpec.of("reference")
+              .withCluster("sim")
+              .withWorkload("set")
+              .withFaults(List.of("kill-leader", "partition-one", "rolling-restart", "upgrade"))
+              .withClients(5, 100, 20_000)
+              .withSeed(seed);
       Simulation.Result result = Simulation.run(spec);
       assertThat(SimulationBatch.seeded(result).anomaly()).as("seed %d", seed).isEmpty();
       assertThat(result.judgement().kindsProven()).contains("upgrade", "rolling-restart");
@@ -101,12 +106,19 @@ class SimulationTest {
             + "isolate-clients,kill-all,kill-leader,partition,partition-bridge,partition-leader,"
             + "partition-one,partition-oneway,pause-leader,power-loss,reset,restart";
     RunSpec spec =
-        RunSpec.of("reference").withCluster("sim").withNodes(5).withFaults(List.of(faults.split(","))).withClients(5, 100, 45_000).withSeed(888).withSettings(Map.of(
-                "faultMillis", "30000",
-                "latencyMicros", "2000",
-                "segmentBytes", "40000",
-                "snapshotEvery", "20",
-                "timersFirst", "true"));
+        RunSpec.of("reference")
+            .withCluster("sim")
+            .withNodes(5)
+            .withFaults(List.of(faults.split(",")))
+            .withClients(5, 100, 45_000)
+            .withSeed(888)
+            .withSettings(
+                Map.of(
+                    "faultMillis", "30000",
+                    "latencyMicros", "2000",
+                    "segmentBytes", "40000",
+                    "snapshotEvery", "20",
+                    "timersFirst", "true"));
     assertThat(SimulationBatch.seeded(Simulation.run(spec)).anomaly()).isEmpty();
   }
 
