@@ -55,19 +55,13 @@ public final class RecordedInput {
     List<Entry> shown = history.stream().map(moved).toList();
     List<Guarantee> guarantees =
         judgement.guarantees().stream().map(guarantee -> moved(guarantee, moved)).toList();
-    Map<String, String> notes = new TreeMap<>(remarks);
-    if (!timed) {
-      notes.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
-    } else if (first > 0) {
-      notes.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
-    }
     RunSpec spec =
         RunSpec.of(name)
             .withCluster(CLUSTER)
             .withNodes(0)
             .withWorkload(checkedAs)
             .withClients(rows(history), 0, 0)
-            .withSettings(notes);
+            .withSettings(notes(remarks, timed, first));
     return new ReportInput(
         spec,
         shown,
@@ -81,6 +75,16 @@ public final class RecordedInput {
         List.of(),
         judgement.outageWarning(),
         List.of());
+  }
+
+  private static Map<String, String> notes(Map<String, String> remarks, boolean timed, long first) {
+    Map<String, String> notes = new TreeMap<>(remarks);
+    if (!timed) {
+      notes.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
+    } else if (first > 0) {
+      notes.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
+    }
+    return notes;
   }
 
   /** False if a client's line has no time, or all have the same. */
