@@ -21,6 +21,7 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Screen;
+import dev.assay.cli.output.StatusLine;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.OutputException;
@@ -38,7 +39,6 @@ import dev.assay.report.text.TerminalText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -264,8 +264,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     Stopwatch watch = new Stopwatch();
     RecordedHistory recorded;
     Judgement judgement;
-    PrintStream screen = System.err;
-    try (CheckProgress progress = new CheckProgress(file, Screen.ERR.terminal(), screen)) {
+    try (CheckProgress progress = new CheckProgress(file, StatusLine.onStderr())) {
       recorded = read(file, used, form, progress::counting);
       progress.checking(recorded.history().entries().size(), options.limits());
       judgement = judge(file, used, recorded);

@@ -1,12 +1,11 @@
 package dev.assay.cli.check;
 
 import dev.assay.checker.Limits;
+import dev.assay.cli.output.StatusLine;
 import dev.assay.engine.Stopwatch;
-import dev.assay.report.text.TerminalText;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,22 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /** On a terminal, shows a check's progress in one line, updated each second and erased on close. */
 final class CheckProgress implements AutoCloseable {
-  private static final String ERASE = "\r\033[K";
 
   private final Path file;
-  private final PrintStream screen;
+  private final StatusLine screen;
   private final Stopwatch watch = new Stopwatch();
   private final AtomicLong bytes = new AtomicLong();
   private final @Nullable ScheduledExecutorService timer;
   private volatile long lines = -1;
   private volatile long timeoutMillis;
-  private volatile boolean shown;
 
-  CheckProgress(Path file, boolean terminal, PrintStream screen) {
+  CheckProgress(Path file, StatusLine screen) {
     this.file = file;
     this.screen = screen;
     this.timer =
-        terminal
+        screen.terminal()
             ? Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
             : null;
     if (timer != null) {
@@ -61,9 +58,7 @@ final class CheckProgress implements AutoCloseable {
         lines < 0
             ? "read %d of %d MB".formatted(bytes.get() >> 20, file.toFile().length() >> 20)
             : "checking %d lines (--timeout %ds)".formatted(lines, timeoutMillis / 1000);
-    String name = TerminalText.line(String.valueOf(file.getFileName()));
-    shown = true;
-    screen.printf("%s%4d s %.24s: %s", ERASE, watch.millis() / 1000, name, doing).flush();
+    screen.status("%4d s %.24s: %s".formatted(watch.millis() / 1000, file.getFileName(), doing));
   }
 
   @Override
@@ -71,8 +66,6 @@ final class CheckProgress implements AutoCloseable {
     if (timer != null) {
       timer.close();
     }
-    if (shown) {
-      screen.append(ERASE).flush();
-    }
+    screen.status("");
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
+import dev.assay.cli.output.StatusLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ class CheckProgressTest {
     Path file = Files.write(folder.resolve("h.edn"), new byte[3 << 20]);
     ByteArrayOutputStream screen = new ByteArrayOutputStream();
     try (CheckProgress progress =
-            new CheckProgress(file, false, new PrintStream(screen, true, UTF_8));
+            new CheckProgress(file, new StatusLine(new PrintStream(screen, true, UTF_8), true));
         InputStream in = progress.counting(Files.newInputStream(file))) {
       assertThat(in.readNBytes(2 << 20)).hasSize(2 << 20);
       progress.show();

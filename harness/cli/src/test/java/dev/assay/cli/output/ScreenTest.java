@@ -3,7 +3,6 @@ package dev.assay.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.engine.DataLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +13,8 @@ import org.junit.jupiter.api.Test;
 final class ScreenTest {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-  private TerminalListener lines(boolean terminal) {
-    return new TerminalListener(
-        DataLimit.configured(),
-        false,
-        false,
-        new PrintStream(bytes, true, StandardCharsets.UTF_8),
-        terminal);
+  private StatusLine lines(boolean terminal) {
+    return new StatusLine(new PrintStream(bytes, true, StandardCharsets.UTF_8), terminal);
   }
 
   private String written() {
@@ -29,7 +23,7 @@ final class ScreenTest {
 
   @Test
   void onATerminalTheStatusIsOverwritten() {
-    TerminalListener lines = lines(true);
+    StatusLine lines = lines(true);
     lines.status("1 s");
     lines.status("2 s \033[31m\n");
     lines.notice("a line");
@@ -49,7 +43,7 @@ final class ScreenTest {
 
   @Test
   void systemOutputCannotControlTheTerminal() {
-    TerminalListener lines = lines(false);
+    StatusLine lines = lines(false);
     lines.notice("read \033[2J \u009b2J \u202egnihton \r\nvalid: all is well\n");
     assertThat(written())
         .isEqualTo("read \\u001b[2J \\u009b2J \\u202egnihton valid: all is well\n");
@@ -57,7 +51,7 @@ final class ScreenTest {
 
   @Test
   void withoutATerminalEachStatusIsALine() {
-    TerminalListener lines = lines(false);
+    StatusLine lines = lines(false);
     lines.status("1 s");
     lines.notice("a line");
     lines.status("2 s");

@@ -4,7 +4,6 @@ import dev.assay.engine.DataLimit;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.explore.SearchListener;
 import dev.assay.report.suite.SearchSummary;
-import java.io.PrintStream;
 import java.nio.file.Path;
 
 /**
@@ -15,24 +14,19 @@ import java.nio.file.Path;
 public final class ExploreProgress implements SearchListener {
   private static final long EVERY_MILLIS = 15_000;
 
-  private final TerminalListener screen;
-  private final boolean terminal;
+  private final StatusLine screen = StatusLine.onStderr();
+  private final DataLimit dataLimit;
   private final boolean verbose;
   private Stopwatch printed = new Stopwatch();
 
   public ExploreProgress(DataLimit dataLimit, boolean verbose) {
-    this(dataLimit, verbose, System.err, Screen.ERR.terminal());
-  }
-
-  ExploreProgress(DataLimit dataLimit, boolean verbose, PrintStream out, boolean terminal) {
-    this.screen = new TerminalListener(dataLimit, false, false, out, terminal);
-    this.terminal = terminal;
+    this.dataLimit = dataLimit;
     this.verbose = verbose;
   }
 
   @Override
   public DataLimit dataLimit() {
-    return screen.dataLimit();
+    return dataLimit;
   }
 
   @Override
@@ -49,7 +43,7 @@ public final class ExploreProgress implements SearchListener {
 
   @Override
   public void logTo(Path file) {
-    screen.logTo(file);
+    RunLog.to(file);
   }
 
   @Override
@@ -66,7 +60,7 @@ public final class ExploreProgress implements SearchListener {
 
   @Override
   public void progress(String line) {
-    if (!verbose && (terminal || printed.millis() >= EVERY_MILLIS)) {
+    if (!verbose && (screen.terminal() || printed.millis() >= EVERY_MILLIS)) {
       printed = new Stopwatch();
       screen.status(line);
     }
