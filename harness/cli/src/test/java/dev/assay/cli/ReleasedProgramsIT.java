@@ -3,6 +3,7 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.cli.compatibility.Stored;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.Sandbox;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A description and a client program that were written for a release still run. */
 @Tag("runs")
@@ -47,6 +50,18 @@ final class ReleasedProgramsIT {
     words.addAll(List.of("--server", "exec python3 server.py"));
     words.addAll(List.of("--client", "exec python3 client.py"));
     assertThat(validRun(words.toArray(String[]::new))).contains("Stored 1.2.3", "keepsNoData");
+  }
+
+  @Test
+  void aRunOfTwoCommandsIsReplayed() throws Exception {
+    Stored.copy("040295a0", folder);
+    JsonNode before = JsonMapper.shared().readTree(folder.resolve("run/run.json"));
+    JsonNode after = JsonMapper.shared().readTree(validRun("run", "--replay", "run"));
+    for (String field : List.of("system", "cluster", "server", "client", "settings")) {
+      assertThat(after.path(field)).as(field).isEqualTo(before.required(field));
+    }
+    assertThat(after.path("plan").findValuesAsString("kind"))
+        .containsExactly("pause", "pause", "pause");
   }
 
   @Test

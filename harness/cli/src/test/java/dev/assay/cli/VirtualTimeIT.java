@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -218,13 +219,33 @@ final class VirtualTimeIT {
         .containsExactly(Events.STARTED, Events.DIED, Events.STARTED);
   }
 
+  private AssayProcess runCommands(String server, String client, String more)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of("run", "--server", server, "--client", client));
+    words.addAll(List.of(("--cluster virtual --seed 1 --concurrency 3 " + more).split(" ", -1)));
+    return AssayProcess.run(folder, words.toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"none, 0, linearizable +valid", "stale-read, 1, linearizable +invalid"})
+  void aServerWithoutADescriptionIsCheckedAndReplayed(String bug, int code, String verdict)
+      throws IOException, InterruptedException {
+    for (String name : List.of("server.py", "client.py")) {
+      Files.copy(ROOT.resolve("examples/store/python").resolve(name), folder.resolve(name));
+    }
+    String options = "--nodes 1 --faults kill --time-limit 8s --rate 20 --set bug=" + bug;
+    AssayProcess run = runCommands("exec python3 server.py", "exec python3 client.py", options);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(code);
+    assertThat(run.out()).containsPattern(verdict).contains("proven (kill)");
+    assertReplays(code);
+  }
+
   @Test
-  void aServerWithoutADescriptionIsRefused() throws IOException, InterruptedException {
-    describeStore("true");
-    Files.writeString(folder.resolve("client.sh"), "exec python3 client.py");
-    assertThat(folder.resolve("client.sh").toFile().setExecutable(true)).isTrue();
-    AssayProcess run = assay("run --server true --client ./client.sh --cluster virtual");
-    assertThat(run.exitCode()).isEqualTo(64);
-    assertThat(run.err()).contains("--cluster virtual cannot host own", "--cluster namespace");
+  void nodesWithoutADescriptionReachTheirPeers() throws IOException, InterruptedException {
+    Files.copy(Path.of("src/test/resources/stores/relay.py"), folder.resolve("relay.py"));
+    String options = "--faults none --time-limit 1s --set path=peer";
+    AssayProcess run =
+        runCommands("exec python3 relay.py", "exec python3 relay.py client", options);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
   }
 }

@@ -22,7 +22,7 @@ public final class NotDoneException extends IOException {
   public static final String EXPIRED = "expired";
 
   /** The refusals of a working server. */
-  static final Set<String> REFUSALS = Set.of(MISMATCH, CONTENDED, HELD, FENCED, EXPIRED);
+  public static final Set<String> REFUSALS = Set.of(MISMATCH, CONTENDED, HELD, FENCED, EXPIRED);
 
   private static final long serialVersionUID = 1L;
 
@@ -43,21 +43,13 @@ public final class NotDoneException extends IOException {
     this.answered = answered;
   }
 
-  /** Whether the server answered: as stated, or else if the message is one of {@code refusals}. */
-  boolean answered(Set<String> refusals) {
-    return answered != null ? answered : refusals.contains(String.valueOf(getMessage()));
-  }
-
   /** What the constructor was given as {@code answered}; null if nothing. */
-  @Nullable Boolean statedAnswer() {
+  public @Nullable Boolean statedAnswer() {
     return answered;
   }
 
-  boolean is(String word) {
+  /** Whether the message is this word, such as {@link #HELD}. */
+  public boolean is(String word) {
     return word.equals(getMessage());
-  }
-
-  boolean isRefusal() {
-    return REFUSALS.contains(String.valueOf(getMessage()));
   }
 }

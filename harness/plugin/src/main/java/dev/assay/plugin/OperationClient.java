@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.plugin.program.Answers;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

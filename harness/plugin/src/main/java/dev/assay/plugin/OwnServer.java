@@ -2,6 +2,7 @@ package dev.assay.plugin;
 
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.plugin.program.Greeting;
 import dev.assay.workloads.Workloads;
 import java.time.Duration;
 import java.util.List;
@@ -128,7 +129,7 @@ public interface OwnServer {
    * OperationClient}.
    */
   default Set<String> operations() {
-    return WorkloadCalls.REGISTERS;
+    return Greeting.NONE.operations();
   }
 
   /**
@@ -147,7 +148,7 @@ public interface OwnServer {
    */
   default Set<String> workloads() {
     Set<String> possible = new TreeSet<>(Workloads.all());
-    possible.removeAll(WorkloadCalls.unsupported(operations()).keySet());
+    possible.removeAll(Workloads.unsupported(Workloads.builtIn(), operations()).keySet());
     return possible;
   }
 

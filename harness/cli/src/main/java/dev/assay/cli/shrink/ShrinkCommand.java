@@ -12,6 +12,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
@@ -93,10 +94,11 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
           "  tried %d runs in %d s; the smallest one with this violation has:%n",
           shrunk.runs(), millis / 1_000);
       describe(text, shrunk, checked);
-      if (Files.exists(checked.files().archive())) {
-        text.printf(
-            "  report: %s%n  to hand over: %s%n",
-            checked.files().report(), checked.files().archive());
+      if (isVirtual(checked)) {
+        text.println("  report: " + checked.files().report());
+        if (Files.exists(checked.files().archive())) {
+          text.println("  to hand over: " + checked.files().archive());
+        }
         text.println(
             shrunk.minimal()
                 ? "  without any one of these faults or operations, the violation goes away"
@@ -139,10 +141,14 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
     text.printf("  run:    %s%n  again:  %s%n", checked.files().folder(), checked.fromCommand());
   }
 
+  private static boolean isVirtual(RunResult run) {
+    return run.hosting().supports(Backend.Feature.NODE_EVENTS);
+  }
+
   /** On virtual time, the clients stay, and some of them send nothing. */
   private static long clients(RunResult run) {
     int all = run.spec().concurrency();
-    if (Files.notExists(run.files().archive())) {
+    if (!isVirtual(run)) {
       return all;
     }
     return NoInputException.unlessRead(

@@ -61,7 +61,8 @@ final class StoredFilesTest {
     "71ee1c8d, plugin, 5",
     "1.0.0, run, 14",
     "1.1.0, run, 6",
-    "1.2.0, run, 7"
+    "1.2.0, run, 7",
+    "040295a0, run, 5"
   })
   void aRunIsReadWholeAndKeepsItsVerdicts(String release, String name, int guarantees)
       throws Exception {

@@ -13,6 +13,7 @@ import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class OwnImagesIT {
   @TempDir Path folder;
 
   /** Servers that say nothing of their version; the older one is an image that must be there. */
-  private record Versioned(String older) implements SystemUnderTest {
+  private record Versioned(String older) implements SystemUnderTest, Abilities.Containers {
     @Override
     public String name() {
       return "versioned";

@@ -16,6 +16,7 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ final class Meeting implements AutoCloseable {
   /** One of nodes that have some of these manners. */
   Meeting(Path folder, SplittableRandom dice, ServingNode.Manner... manners) throws IOException {
     this.dice = dice;
-    ServerDefinition server = FakeSystem.server(new Served()).with(Membership.class, new Served());
+    ServerDefinition server = FakeSystem.server(new Served());
     for (String name : List.of(NODE, "n2")) {
       Path own = Files.createDirectories(folder.resolve(name));
       UnmountedDisk disk = UnmountedDisk.in(own);
@@ -366,7 +367,7 @@ final class Meeting implements AutoCloseable {
   }
 
   /** The system whose nodes these are. */
-  private final class Served implements SystemUnderTest, SystemUnderTest.Membership {
+  private final class Served implements SystemUnderTest, Membership, Abilities.CheckedFiles {
     @Override
     public String name() {
       return "served";

@@ -6,6 +6,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -158,7 +159,7 @@ final class PretendedNode implements FaultyNode {
   }
 
   /** A system whose nodes always answer, unless it is silent. */
-  static final class Always implements SystemUnderTest {
+  static final class Always implements SystemUnderTest, Abilities.CheckedFiles {
     private boolean silent;
 
     @Override

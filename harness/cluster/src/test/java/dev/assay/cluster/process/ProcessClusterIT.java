@@ -15,7 +15,14 @@ import dev.assay.core.spi.CleanEnvironment;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -140,19 +147,22 @@ final class ProcessClusterIT {
   void theUsersEnvironmentReachesTheServersThatAskForItAndNoOthers() throws Exception {
     assertThat(variables("n1")).containsAll(System.getenv().keySet());
     cluster.close();
-    SystemUnderTest clean =
-        new FakeSystem() {
+    SystemAdapter fake = new SystemAdapter(new FakeSystem());
+    Launcher clean =
+        new Launcher() {
           @Override
-          public boolean inheritsEnvironment() {
-            return false;
+          public NodePorts ports() {
+            return fake.ports();
+          }
+
+          @Override
+          public Command command(NodePlan plan) {
+            return fake.command(plan);
           }
         };
-    cluster =
-        ProcessCluster.open(
-            Topology.of(new SystemAdapter(clean), 1, Map.of()),
-            folder,
-            Set.of(),
-            OptionalInt.empty());
+    var server = new ServerDefinition("clean", clean, fake, new Claims(20_000, 0));
+    Topology topology = new SystemDefinition(server, fake).topology(1, Map.of());
+    cluster = ProcessCluster.open(topology, folder, Set.of(), OptionalInt.empty());
     assertThat(ProcessClusterIT.<String>await(cluster::start)).isEmpty();
     Map<String, String> left = new HashMap<>(System.getenv());
     CleanEnvironment.clean(left);

@@ -124,7 +124,7 @@ public interface Cluster extends AutoCloseable {
     return true;
   }
 
-  /** As {@link SystemUnderTest#followsLeader}. */
+  /** Whether clients choose among the nodes' own addresses, and so bypass client link faults. */
   default boolean clientsFollowLeader() {
     return false;
   }

@@ -26,8 +26,8 @@ public record RunningCluster(
   }
 
   /**
-   * For {@link SystemUnderTest#attached}: a one-line error that names the node and the cause. The
-   * harness adds advice that fits how the run was started.
+   * For {@code Clients.attach}: a one-line error that names the node and the cause. The harness
+   * adds advice that fits how the run was started.
    */
   public IOException refused(String node, Throwable error) {
     Throwable cause = error;

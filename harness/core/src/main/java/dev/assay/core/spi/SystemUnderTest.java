@@ -1,22 +1,21 @@
 package dev.assay.core.spi;
 
-import dev.assay.checker.lease.LeaseClaims;
-import dev.assay.core.fault.ActionKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A testable system: how to start a node (as a local process or in a container), query its status
- * and open client sessions. Loaded by {@link java.util.ServiceLoader} from a separate class path.
+ * A server with a ZooKeeper-style tree: how to start a node, query its status and open sessions. It
+ * is loaded by {@link java.util.ServiceLoader} from the {@code --plugin} jar. Methods are called
+ * concurrently.
+ *
+ * <p>The class may also implement {@link Membership}, and these interfaces of {@code
+ * dev.assay.core.system.Abilities}: {@code Containers}, {@code Bootstrap}, {@code CheckedFiles} and
+ * {@code KnownIssues}.
  */
 public interface SystemUnderTest {
   /** The name on the command line. */
@@ -40,29 +39,8 @@ public interface SystemUnderTest {
     return this;
   }
 
-  /**
-   * Adapts the system to an already running cluster. Called once, after {@link #configured} and
-   * before the first operation. May spend a few seconds contacting the nodes.
-   *
-   * @throws IllegalArgumentException if the options do not fit this system or this cluster; by
-   *     default, for any TLS setting or credential
-   * @throws IOException if a node refuses the connection or the credentials
-   */
-  default SystemUnderTest attached(RunningCluster cluster) throws IOException {
-    if (!cluster.security().none()) {
-      throw new IllegalArgumentException(
-          "the system %s supports no TLS or credentials: omit --connect".formatted(name()));
-    }
-    return this;
-  }
-
   /** The names of the ports used between nodes ({@code quorum}, {@code election}). */
   List<String> peerPorts();
-
-  /** The client port when each node has its own address; empty if any port will do. */
-  default OptionalInt clientPort() {
-    return OptionalInt.empty();
-  }
 
   /** How long after healing the system may take to serve again, in milliseconds. */
   long recoveryMillis();
@@ -87,97 +65,8 @@ public interface SystemUnderTest {
   /** Writes a node's configuration and returns its start command. Called before each (re)start. */
   Command command(NodePlan plan);
 
-  /**
-   * The image for {@code --cluster docker}; empty if nodes only run as local processes. The
-   * settings are the node's own, since an {@link #olderVersion} may use another image.
-   */
-  default Optional<Image> image(Map<String, String> settings) {
-    return Optional.empty();
-  }
-
-  /** Like {@link #command}, in an {@link #image} container that mounts the node's folder. */
-  default Command commandInImage(NodePlan plan) {
-    throw new UnsupportedOperationException(name() + " has no image");
-  }
-
-  /**
-   * The folder of the user's scripts, if {@link #commandInImage} runs them. It is mounted read-only
-   * under its own path, and the command replaces the image's entry point.
-   */
-  default Optional<Path> scriptFolder() {
-    return Optional.empty();
-  }
-
-  /** The installed programs that {@link #command} finds on the {@code PATH}; hosts get a copy. */
-  default List<Path> programs() {
-    return List.of();
-  }
-
-  /**
-   * Bootstraps a new cluster. Called once, after all nodes were started and before {@link #status}.
-   * May block for {@link #initMillis}, and should give up once {@code allRun} is false.
-   *
-   * @throws IOException if it failed; the message names the node and the cause
-   */
-  default void initialize(List<NodePlan> nodes, BooleanSupplier allRun)
-      throws IOException, InterruptedException {}
-
-  /** How long {@link #initialize} may take. */
-  default long initMillis() {
-    return 0;
-  }
-
-  /** How long a lease of its clients lasts, as {@link LeaseClaims#millis}. */
-  default long leaseMillis() {
-    return 0;
-  }
-
-  /**
-   * How long after its lease a holder that is cut off may still claim it, as {@link
-   * LeaseClaims#noticeMillis}.
-   */
-  default long lossNoticedWithinMillis() {
-    return LeaseClaims.UNSTATED;
-  }
-
-  /** Whether its leases rest on wall clocks by design. */
-  default boolean leaseUsesWallClock() {
-    return false;
-  }
-
-  /** Whether the clients' library is under test, and the server is trusted. */
-  default boolean subjectIsClient() {
-    return false;
-  }
-
-  /** Whether each client is a process of its own, which a fault can pause or kill. */
-  default boolean clientsArePrograms() {
-    return false;
-  }
-
-  /**
-   * Whether clients choose among the nodes' own addresses. Client link faults then do not affect
-   * them, and an operation's node is only the client's first contact.
-   */
-  default boolean followsLeader() {
-    return false;
-  }
-
   /** Queries a node's status on its own client port, bypassing all faults. May block for 1 s. */
   Cluster.NodeStatus status(NodePlan plan);
-
-  /** The small files that {@link #status} reads, relative to the node's folder; hosts send them. */
-  default List<String> statusFiles() {
-    return List.of();
-  }
-
-  /**
-   * Like {@link #status}, for a node that the harness did not start. The result is shown but
-   * affects no verdict. Returns "not reachable" if the node does not answer.
-   */
-  default Cluster.NodeStatus statusOf(String host, int port) {
-    return new Cluster.NodeStatus(false, "", -1, name() + " has no status query");
-  }
 
   /**
    * Whether {@link #status} identifies the leader; if not, serving nodes report {@code serving}.
@@ -197,52 +86,6 @@ public interface SystemUnderTest {
   }
 
   /**
-   * Selects the files of a stopped node that hold durable data, and in which it must detect damage
-   * at startup. {@code names} are all files under its {@code data} folder, with slash separators.
-   */
-  default DurableFiles durableFiles(List<String> names) {
-    return new DurableFiles(List.of(), List.of());
-  }
-
-  /**
-   * The files that a node reads at startup.
-   *
-   * @param log the log files, in any order. Each may have a torn tail, unless the node's writes
-   *     show that it is finished
-   * @param snapshot the files that are known to be finished, such as the snapshot that the node
-   *     starts from
-   * @param replicated files that the node must repair from the others, or refuse; they may be
-   *     damaged anywhere, synced or not
-   */
-  record DurableFiles(List<String> log, List<String> snapshot, List<String> replicated) {
-    public DurableFiles {
-      log = List.copyOf(log);
-      snapshot = List.copyOf(snapshot);
-      replicated = List.copyOf(replicated);
-    }
-
-    public DurableFiles(List<String> log, List<String> snapshot) {
-      this(log, snapshot, List.of());
-    }
-  }
-
-  /** The fault actions that this system supports on no cluster, each with the reason. */
-  default Map<String, String> unsupportedActions() {
-    String files = "Assay does not know which files " + name() + " checks for corruption";
-    return Map.of(
-        ActionKind.BIT_FLIP.word(),
-        files,
-        ActionKind.TRUNCATE.word(),
-        files,
-        ActionKind.UPGRADE.word(),
-        "only one version of "
-            + name()
-            + " is available; select an older one with --set older.KEY=VALUE",
-        ActionKind.MEMBERSHIP.word(),
-        "Assay does not know how to remove and add a member of " + name());
-  }
-
-  /**
    * The settings that start a node with an older version, for rolling upgrades; empty if only the
    * user can name one.
    */
@@ -250,26 +93,8 @@ public interface SystemUnderTest {
     return Map.of();
   }
 
-  /**
-   * The prefix of the line in {@link Cluster.NodeStatus#detail} that has a node's version; empty if
-   * there is none, in which case the running program is compared instead.
-   */
-  default String versionLine() {
-    return "";
-  }
-
-  /** Removes and adds members of a running cluster; empty if the members are fixed. */
-  default Optional<Membership> membership() {
-    return Optional.empty();
-  }
-
-  /**
-   * The maintenance actions, which run among the faults; docs/reference/description.md#actions
-   * explains them.
-   */
-  default List<MaintenanceAction> maintenanceActions() {
-    return List.of();
-  }
+  /** Opens sessions; {@code address} maps a node to its {@code host:port} on the fault proxy. */
+  Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
 
   /** Changes the membership. Each call contacts one node and may block for a few seconds. */
   interface Membership {
@@ -295,70 +120,26 @@ public interface SystemUnderTest {
   }
 
   /**
-   * The known cause that can explain a violation under the circumstances of its run; empty if there
-   * is none. It is shown beside the verdict, and does not change it.
-   */
-  default String knownCause(Violation violation) {
-    return "";
-  }
-
-  /**
-   * Whether nodes inherit the environment variables of the harness, as a user's own server may
-   * need. If not, they get only what {@link CleanEnvironment} keeps.
-   */
-  default boolean inheritsEnvironment() {
-    return true;
-  }
-
-  /** What this machine lacks to start such a node, and how to get it; empty if nothing. */
-  default String missing(Map<String, String> settings) {
-    return "";
-  }
-
-  /**
-   * Whether each node announces a single address to all others and connects through a SOCKS5 proxy.
-   * With local processes, {@link NodePlan#gateway} is then the proxy, and {@link NodePlan#hosts}
-   * are virtual addresses reachable only through it.
-   */
-  default boolean announcesAddresses() {
-    return false;
-  }
-
-  /**
-   * Whether each node announces a single address to all others, and connects from that address.
-   * With local processes, {@link NodePlan#hosts} are then loopback addresses on which the harness
-   * listens, while nodes listen on 127.0.0.1. They can also reach each other's {@link
-   * NodePlan#clientPort}, named {@code client} in {@link NodePlan#peers}.
-   */
-  default boolean connectsFromOwnAddress() {
-    return false;
-  }
-
-  /**
-   * Clients that execute a workload's operations directly, for a system without sessions; empty if
-   * workloads use {@link #sessions}.
+   * The files that a node reads at startup.
    *
-   * @param address as for {@link #sessions}
-   * @param scope a name of letters, digits and dashes that no other run on the cluster uses
-   * @param timeoutMillis how long a client waits for an operation
+   * @param log the log files, in any order. Each may have a torn tail, unless the node's writes
+   *     show that it is finished
+   * @param snapshot the files that are known to be finished, such as the snapshot that the node
+   *     starts from
+   * @param replicated files that the node must repair from the others, or refuse; they may be
+   *     damaged anywhere, synced or not
    */
-  default Optional<Client.Factory> clients(
-      String workload, Function<String, String> address, String scope, long timeoutMillis) {
-    return Optional.empty();
-  }
+  record DurableFiles(List<String> log, List<String> snapshot, List<String> replicated) {
+    public DurableFiles {
+      log = List.copyOf(log);
+      snapshot = List.copyOf(snapshot);
+      replicated = List.copyOf(replicated);
+    }
 
-  /** The operations of {@link #clients}, which must include a user's {@link Workload#needs}. */
-  default Set<String> operations() {
-    return Set.of();
+    public DurableFiles(List<String> log, List<String> snapshot) {
+      this(log, snapshot, List.of());
+    }
   }
-
-  /** The consistency model claimed for transactions; empty if the clients have no transactions. */
-  default String consistency() {
-    return "";
-  }
-
-  /** Opens sessions; {@code address} maps a node to its {@code host:port} on the fault proxy. */
-  Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
 
   /**
    * The layout of one node, as assigned by the cluster.
@@ -511,12 +292,4 @@ public interface SystemUnderTest {
 
   /** A program and its arguments, run in the node's folder. */
   record Command(List<String> words, Map<String, String> environment) {}
-
-  /**
-   * The size in bytes of the largest value that its clients can store (docs/reference/clients.md);
-   * 0 if values must stay small.
-   */
-  default int largestValue() {
-    return 0;
-  }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A violated guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
+ * A violated guarantee and the circumstances of its run, for {@code Abilities.KnownIssues}.
  *
  * @param version as the run recorded it: {@link SystemUnderTest#version}, an image name, both
  *     versions of an upgrade, or empty if unknown

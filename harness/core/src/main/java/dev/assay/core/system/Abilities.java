@@ -9,13 +9,16 @@ import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The optional parts of a {@link ServerDefinition}. */
 public final class Abilities {
@@ -165,6 +168,17 @@ public final class Abilities {
   public interface CheckedFiles {
     /** Selects them from all files in a stopped node's {@code data} folder. */
     DurableFiles durableFiles(List<String> names);
+
+    /** The files that match a glob, as logs; null if the glob is empty. */
+    static @Nullable CheckedFiles matching(String glob) {
+      if (glob.isEmpty()) {
+        return null;
+      }
+      PathMatcher log = FileSystems.getDefault().getPathMatcher("glob:" + glob);
+      return names ->
+          new DurableFiles(
+              names.stream().filter(file -> log.matches(Path.of(file))).toList(), List.of());
+    }
   }
 
   /**

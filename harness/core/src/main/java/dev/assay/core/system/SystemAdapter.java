@@ -1,112 +1,26 @@
 package dev.assay.core.system;
 
-import dev.assay.checker.lease.LeaseClaims;
-import dev.assay.core.fault.ActionKind;
-import dev.assay.core.run.Arguments;
-import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Command;
-import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.spi.Violation;
-import dev.assay.core.spi.Workload;
-import java.io.IOException;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** Translates the public interface {@link SystemUnderTest}, configured with these settings. */
-public record SystemAdapter(SystemUnderTest system, Map<String, String> configuration)
-    implements SystemProvider,
-        Launcher,
-        StatusProbe,
-        Clients.Sessions,
-        Abilities.Containers,
-        Abilities.Bootstrap,
-        Abilities.KnownIssues {
-  public SystemAdapter(SystemUnderTest system) {
-    this(system, Map.of());
-  }
-
-  @Override
-  public SystemDefinition define(Map<String, String> settings) {
-    return new SystemAdapter(system.configured(settings), settings).definition();
-  }
-
-  @Override
-  public SystemDefinition attach(SystemDefinition own, RunningCluster cluster) throws IOException {
-    return new SystemAdapter(system.attached(cluster), configuration).definition();
-  }
-
-  private LeaseClaims lease() {
-    long millis = system.leaseMillis();
-    boolean wall = system.leaseUsesWallClock();
-    boolean ofClient = system.subjectIsClient();
-    Arguments.refuse(
-        millis <= 0 && (wall || ofClient),
-        name() + " has claims on leases, but does not state how long a lease lasts");
-    return new LeaseClaims(millis, system.lossNoticedWithinMillis(), wall, ofClient, false);
-  }
-
-  private SystemDefinition definition() {
-    long failover = system.failoverMillis(configuration);
-    Claims claims =
-        new Claims(
-            system.recoveryMillis(), failover, system.keepsData(), system.consistency(), true);
-    Map<ActionKind, String> excluded = new TreeMap<>();
-    system
-        .unsupportedActions()
-        .forEach((word, why) -> ActionKind.of(word).ifPresent(kind -> excluded.put(kind, why)));
-    var upgrade = new Abilities.Upgrade(system.olderVersion(), system.versionLine());
-    return new SystemDefinition(
-        new ServerDefinition(name(), this, this, claims, Map.of(), excluded)
-            .with(Abilities.Containers.class, this)
-            .with(Abilities.Bootstrap.class, this)
-            .with(Abilities.KnownIssues.class, this)
-            .with(Abilities.CheckedFiles.class, system::durableFiles)
-            .with(Abilities.Upgrade.class, upgrade)
-            .with(LeaseClaims.class, lease())
-            .withActions(system.maintenanceActions())
-            .with(Membership.class, system.membership().orElse(null)),
-        this);
-  }
-
-  @Override
-  public NodePorts ports() {
-    NodePorts.Reach reach =
-        system.announcesAddresses()
-            ? NodePorts.Reach.BY_GATEWAY
-            : system.connectsFromOwnAddress() ? NodePorts.Reach.BY_SOURCE : NodePorts.Reach.BY_PORT;
-    return new NodePorts(system.peerPorts(), system.clientPort(), reach);
-  }
-
-  @Override
-  public Client.Factory clients(
-      Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
-    return system
-        .clients(workload.name(), address, scope, timeoutMillis)
-        .orElseGet(() -> Sessions.super.clients(workload, address, scope, timeoutMillis));
-  }
-
-  @Override
-  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    return system.sessions(address, timeoutMillis);
-  }
-
-  @Override
-  public void initialize(List<NodePlan> nodes, BooleanSupplier allRun)
-      throws IOException, InterruptedException {
-    system.initialize(nodes, allRun);
-  }
+/** Adapts a user's {@link SystemUnderTest}, with the optional interfaces that it implements. */
+public record SystemAdapter(SystemUnderTest system)
+    implements SystemProvider, Launcher, StatusProbe, Clients.Sessions {
+  private static final List<Class<?>> OPTIONAL =
+      List.of(
+          Membership.class,
+          Abilities.Containers.class,
+          Abilities.Bootstrap.class,
+          Abilities.CheckedFiles.class,
+          Abilities.KnownIssues.class);
 
   @Override
   public String name() {
@@ -114,8 +28,21 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   }
 
   @Override
-  public String knownCause(Violation violation) {
-    return system.knownCause(violation);
+  public SystemDefinition define(Map<String, String> settings) {
+    SystemUnderTest own = system.configured(settings);
+    Map<Class<?>, Object> abilities = new HashMap<>();
+    OPTIONAL.stream().filter(type -> type.isInstance(own)).forEach(it -> abilities.put(it, own));
+    abilities.put(Abilities.Upgrade.class, new Abilities.Upgrade(own.olderVersion(), ""));
+    Claims claims =
+        new Claims(own.recoveryMillis(), own.failoverMillis(settings), own.keepsData(), "", true);
+    SystemAdapter adapter = new SystemAdapter(own);
+    return new SystemDefinition(
+        new ServerDefinition(own.name(), adapter, adapter, claims, abilities, Map.of()), adapter);
+  }
+
+  @Override
+  public NodePorts ports() {
+    return new NodePorts(system.peerPorts(), NodePorts.Reach.BY_PORT);
   }
 
   @Override
@@ -129,33 +56,13 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   }
 
   @Override
-  public String missing(Map<String, String> settings) {
-    return system.missing(settings);
-  }
-
-  @Override
-  public List<Path> programs() {
-    return system.programs();
-  }
-
-  @Override
   public boolean inheritsEnvironment() {
-    return system.inheritsEnvironment();
+    return true;
   }
 
   @Override
   public NodeStatus status(NodePlan plan) {
     return system.status(plan);
-  }
-
-  @Override
-  public NodeStatus statusOf(String host, int port) {
-    return system.statusOf(host, port);
-  }
-
-  @Override
-  public List<String> statusFiles() {
-    return system.statusFiles();
   }
 
   @Override
@@ -169,47 +76,12 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   }
 
   @Override
-  public Optional<Image> image(Map<String, String> settings) {
-    return system.image(settings);
-  }
-
-  @Override
-  public Command commandInImage(NodePlan plan) {
-    return system.commandInImage(plan);
-  }
-
-  @Override
-  public Optional<Path> scriptFolder() {
-    return system.scriptFolder();
-  }
-
-  @Override
-  public long initMillis() {
-    return system.initMillis();
-  }
-
-  @Override
-  public int largestValue(Map<String, String> settings) {
-    return system.largestValue();
-  }
-
-  @Override
-  public Set<String> operations() {
-    return system.operations();
+  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
+    return system.sessions(address, timeoutMillis);
   }
 
   @Override
   public Map<String, String> unsupportedWorkloads() {
     return system.unsupportedWorkloads();
-  }
-
-  @Override
-  public boolean arePrograms() {
-    return system.clientsArePrograms();
-  }
-
-  @Override
-  public boolean followsLeader() {
-    return system.followsLeader();
   }
 }

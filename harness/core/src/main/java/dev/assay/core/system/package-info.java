@@ -1,7 +1,8 @@
 /**
  * The system under test, as the engine and the clusters see it. Every way to attach a system is a
- * {@link SystemProvider}, which returns a {@link SystemDefinition}. This package is internal; the
- * public {@code SystemUnderTest} reaches it through {@link SystemAdapter}.
+ * {@link SystemProvider}, which returns a {@link SystemDefinition}. This package is internal,
+ * except for the optional interfaces of a {@code SystemUnderTest}, which {@link SystemAdapter}
+ * lists.
  *
  * <p>A {@code SystemDefinition} has the {@code Clients}, and one {@code ServerDefinition} per group
  * of nodes, with its {@code Launcher}, {@code StatusProbe}, {@code Claims} and optional {@code

@@ -21,7 +21,7 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.clients.ClientSelfTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -87,7 +87,7 @@ final class EndpointBackend extends RealBackend {
     }
     String client = own.client();
     String wrong =
-        client.isEmpty() ? "" : OwnSystem.tryClient(client, endpoints.getFirst().toString());
+        client.isEmpty() ? "" : ClientSelfTest.of(endpoints.getFirst().toString(), client);
     EnvironmentException.refuse(!wrong.isEmpty(), "--client " + client + ": " + wrong);
     CommandChecks.require(commands(own), commanded(spec), UserSystem.names(own), limit(own));
     return attached;

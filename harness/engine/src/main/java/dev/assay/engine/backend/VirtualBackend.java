@@ -399,6 +399,10 @@ final class VirtualBackend extends RealBackend {
     if (!file.isEmpty()) {
       texts.add(Files.readString(Path.of(file)));
     }
+    RunSpec.Own own = test.spec().own();
+    if (!own.server().isEmpty()) {
+      texts.addAll(List.of(Path.of("").toAbsolutePath().toString(), own.server(), own.client()));
+    }
     return texts;
   }
 }

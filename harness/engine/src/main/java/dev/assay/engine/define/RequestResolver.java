@@ -21,7 +21,6 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.spi.Workload;
-import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
@@ -42,10 +41,10 @@ import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
-import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
+import dev.assay.plugin.system.OwnSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -418,7 +417,7 @@ final class RequestResolver {
     refuse(!own.file().isEmpty() && named, "give either --file or --system");
     OwnServer server = request.server;
     if (server != null) {
-      return unlessGiven(() -> new SystemAdapter(new OwnSystem(server, request.lease)));
+      return unlessGiven(() -> OwnSystem.ofTest(server, request.lease));
     }
     if (request.containers != null) {
       return Systems.client(asked.system());

@@ -96,8 +96,14 @@ public final class Descriptions {
         .orElse(given);
   }
 
-  /** Nodes of a description use fixed ports, and so need addresses of their own. */
+  /** Nodes of a description file use fixed ports, and so need addresses of their own. */
   public static void requireCluster(Description description, String cluster) {
+    if (description.isOfCommands()) {
+      UsageException.refuse(
+          cluster.equals(Backends.DOCKER.name()),
+          "--server has no image: use --cluster process, namespace or virtual");
+      return;
+    }
     boolean namespace =
         Set.of(Backends.NAMESPACE.name(), Backends.VIRTUAL.name(), Backends.HOSTS.name())
             .contains(cluster);

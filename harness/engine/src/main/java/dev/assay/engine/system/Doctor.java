@@ -6,7 +6,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;

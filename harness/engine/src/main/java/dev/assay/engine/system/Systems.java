@@ -8,9 +8,9 @@ import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.workload.PluginJar;
-import dev.assay.plugin.HostedPlugin;
 import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.description.Description;
+import dev.assay.plugin.system.OwnSystem;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -56,11 +56,8 @@ public final class Systems {
   }
 
   private static Optional<SystemProvider> find(String name, ClassLoader loader) {
-    return Stream.concat(
-            ServiceLoader.load(SystemProvider.class, loader).stream()
-                .map(ServiceLoader.Provider::get),
-            ServiceLoader.load(SystemUnderTest.class, loader).stream()
-                .map(released -> new SystemAdapter(released.get())))
+    return ServiceLoader.load(SystemProvider.class, loader).stream()
+        .map(ServiceLoader.Provider::get)
         .filter(system -> system.name().equals(name))
         .findFirst()
         .map(system -> SystemExtension.of(name).map(it -> it.extend(system)).orElse(system));
@@ -79,7 +76,7 @@ public final class Systems {
       return Descriptions.system(Descriptions.read(own.file()));
     }
     if (!own.client().isEmpty()) {
-      return new SystemAdapter(OwnSystem.ofPrograms(own.server(), own.client()));
+      return Descriptions.system(Description.ofCommands(own.server(), own.client()));
     }
     return PluginJar.hasSystem(own.plugin()) ? plugin(Path.of(own.plugin()), name) : null;
   }
@@ -180,7 +177,7 @@ public final class Systems {
     try {
       ClassLoader loader = PluginJar.loader(jar.toString());
       ServiceLoader.load(OwnServer.class, loader)
-          .forEach(own -> found.add(new HostedPlugin(own, jar)));
+          .forEach(own -> found.add(OwnSystem.ofPlugin(own, jar)));
       ServiceLoader.load(SystemUnderTest.class, loader)
           .forEach(own -> found.add(new SystemAdapter(own)));
     } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {

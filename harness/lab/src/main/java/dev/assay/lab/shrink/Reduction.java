@@ -300,6 +300,18 @@ public record Reduction(
       throws IOException, InterruptedException {
     RunResult run = checked.result();
     RunSpec spec = run.spec();
+    // The commands of --server may name this machine's folders, which an archive must not have.
+    if (spec.own().server().isEmpty()) {
+      pack(run, runs);
+    }
+    if (Files.exists(run.files().nearestValid().run())) {
+      var _ = RecordedRun.rewrite(run.files().nearestValid().folder(), spec.own().plugin());
+    }
+    run.write(checked.history());
+  }
+
+  private void pack(RunResult run, ExactRuns runs) throws IOException, InterruptedException {
+    RunSpec spec = run.spec();
     PackedValues values =
         PackedValues.of(spec, settings -> !trials.cancelled() && repeats(run, settings, runs));
     List<String> secrets = TestSetup.of(spec).test(spec, List.of(), List.of()).secrets();
@@ -309,10 +321,6 @@ public record Reduction(
           "%s has the values of these settings and variables (see its %s): %s"
               .formatted(run.files().archive(), FindingArchive.VALUES, String.join(", ", packed)));
     }
-    if (Files.exists(run.files().nearestValid().run())) {
-      var _ = RecordedRun.rewrite(run.files().nearestValid().folder(), spec.own().plugin());
-    }
-    run.write(checked.history());
   }
 
   private boolean repeats(RunResult run, Map<String, String> settings, ExactRuns runs)

@@ -3,13 +3,13 @@ package dev.assay.plugin.description;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.plugin.HostedProtocol;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.HostedProtocol;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The key {@code client} of a description. */
@@ -27,10 +27,10 @@ final class ClientChoice {
   private final Map<String, Template> options;
   private final YamlValue client;
 
-  /** A program may use the placeholders {@code ofNode}, and options the {@code global} ones. */
-  ClientChoice(YamlValue top, Set<String> ofNode, Map<String, String> global) {
+  /** {@code script} reads the program, and options may use the {@code global} placeholders. */
+  ClientChoice(YamlValue top, Function<YamlValue, String> script, Map<String, String> global) {
     client = top.get("client").withKeys("program protocol follows options");
-    program = client.get("program").optional(value -> Template.script(value, ofNode));
+    program = client.get("program").optional(script);
     protocol = client.get("protocol").optional(value -> value.oneOf("protocol", PROTOCOLS));
     boolean omitted = !client.present() && !top.path().isEmpty();
     client.require(

@@ -1,9 +1,11 @@
 package dev.assay.plugin.description;
 
-import dev.assay.plugin.Node;
-import dev.assay.plugin.OwnClient;
-import dev.assay.plugin.OwnServer;
+import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.plugin.ProgramClient;
+import dev.assay.plugin.program.Answers;
+import dev.assay.plugin.program.ClientProcess;
+import dev.assay.plugin.program.Greeting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -11,65 +13,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Adapts a description's client program for {@link dev.assay.plugin.OwnSystem}. It takes a node's
- * name in place of an address; {@code values} maps that name to the placeholders' values. {@code
- * names} maps a node's address to its name, and leaves other text as it is.
+ * Starts the client program of a description. With {@code --client}, its operations also stand for
+ * the hooks that change the members.
  */
-record ClientProgram(
-    Description description,
-    Map<String, String> settings,
-    Function<String, Map<String, String>> values,
-    UnaryOperator<String> names)
-    implements OwnServer {
-  private static final Set<String> WITHOUT_GREETING = Set.of("read", "write", "cas");
+record ClientProgram(Description description, Map<String, String> settings) implements Membership {
+  /** Stands for the greeting if there is no program, as in a group that clients do not use. */
+  private static final Greeting NO_PROGRAM =
+      new Greeting(Set.of(), false, "", "", 0, "", true, 0, 0);
 
-  @Override
-  public String name() {
-    return description.name;
-  }
-
-  @Override
-  public List<String> command(Node node) {
-    throw new UnsupportedOperationException("DescribedSystem starts the nodes");
-  }
-
-  @Override
-  public boolean ready(String node) {
-    return true;
-  }
-
-  @Override
-  public OwnClient open(String node) throws IOException {
-    return start(values.apply(node)).naming(names);
-  }
-
-  ProgramClient start(Map<String, String> given) throws IOException {
-    return ProgramClient.start(Objects.requireNonNull(given.get("address")), words(given));
-  }
-
-  @Override
-  public Set<String> operations() {
+  /** Starts the program once, without a server. */
+  Greeting greeting() {
     return description.client.program.isEmpty()
-        ? Set.of()
-        : ProgramClient.operations(words(description.placeholders.withoutCluster(settings)));
+        ? NO_PROGRAM
+        : Greeting.of(words(description.placeholders.withoutCluster(settings)));
   }
 
-  @Override
-  public Duration lease() {
-    return description.client.program.isEmpty()
-        ? Duration.ZERO
-        : ProgramClient.lease(words(description.placeholders.withoutCluster(settings)));
-  }
-
-  @Override
-  public int largestValue() {
-    return description.client.program.isEmpty()
-        ? 0
-        : ProgramClient.largestValue(words(description.placeholders.withoutCluster(settings)));
+  /** Starts the program with these values of the placeholders, and waits until it is ready. */
+  ProgramClient start(Map<String, String> values) throws IOException {
+    return ProgramClient.start(Objects.requireNonNull(values.get("address")), words(values));
   }
 
   /**
@@ -77,10 +41,12 @@ record ClientProgram(
    * client, and be retried until the cluster's start times out.
    */
   void requireStartable() {
-    if (!operations().equals(WITHOUT_GREETING)) {
+    if (!greeting().operations().equals(Greeting.NONE.operations())) {
       return;
     }
-    Hook trial = new Hook(name(), description.client.program.orElseThrow(), Duration.ofSeconds(10));
+    Hook trial =
+        new Hook(
+            description.name, description.client.program.orElseThrow(), Duration.ofSeconds(10));
     try {
       Hook.Result end =
           trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
@@ -101,7 +67,28 @@ record ClientProgram(
   }
 
   @Override
-  public String logFiles() {
-    return description.claims.checkedFiles();
+  public List<String> members(NodePlan asked) throws IOException, InterruptedException {
+    return Answers.list(ask(asked, "members", "")).stream().map(String::valueOf).toList();
+  }
+
+  @Override
+  public void leave(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
+    var _ = ask(asked, "leave", member.name());
+  }
+
+  @Override
+  public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
+    var _ = ask(asked, "join", member.name());
+  }
+
+  /** Omits the first read, which a node that is no member may never answer. */
+  private @Nullable Object ask(NodePlan node, String f, String key)
+      throws IOException, InterruptedException {
+    String address = "127.0.0.1:" + node.clientPort();
+    List<String> words = words(description.placeholders.atAddress(address));
+    try (ClientProcess process =
+        ClientProcess.start(address, words, ClientProcess.TIMEOUT_MILLIS, false)) {
+      return new ProgramClient(process).call(f, key, null);
+    }
   }
 }

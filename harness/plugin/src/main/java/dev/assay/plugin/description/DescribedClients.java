@@ -9,10 +9,10 @@ import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Clients;
-import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.plugin.HostedProtocol;
-import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.clients.OperationClients;
+import dev.assay.plugin.clients.WorkloadCalls;
+import dev.assay.plugin.system.HostedProtocol;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -37,22 +37,22 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
 
   private final Description description;
   private final @Nullable SystemDefinition protocol;
-  private final Map<String, String> settings;
   private final NodeHooks hooks;
   private final StartHook started;
+  private final ClientProgram program;
   private final Map<String, NodePlan> nodes = new ConcurrentHashMap<>();
   private final Map<String, String> namesByAddress = new ConcurrentHashMap<>();
 
   DescribedClients(
       Description description,
       @Nullable SystemDefinition protocol,
-      Map<String, String> settings,
+      ClientProgram program,
       NodeHooks hooks,
       StartHook started) {
     this.started = started;
     this.description = description;
     this.protocol = protocol;
-    this.settings = Map.copyOf(settings);
+    this.program = program;
     this.hooks = hooks;
   }
 
@@ -166,26 +166,32 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
 
   @Override
   public int largestValue(Map<String, String> given) {
-    int largest = delegate(_ -> "").largestValue(given);
-    return protocol == null ? largest : Math.min(largest, PROTOCOL_VALUE_BYTES);
+    return protocol == null
+        ? program.greeting().largestValue()
+        : Math.min(protocol.clients().largestValue(given), PROTOCOL_VALUE_BYTES);
   }
 
   @Override
   public Set<String> operations() {
-    return delegate(_ -> "").operations();
+    return protocol == null ? program.greeting().operations() : protocol.clients().operations();
   }
 
   @Override
   public Set<String> specialWorkloads() {
-    return delegate(_ -> "").specialWorkloads();
+    return protocol == null ? Set.of() : protocol.clients().specialWorkloads();
   }
 
   @Override
   public Map<String, String> unsupportedWorkloads() {
-    if (protocol == null) {
-      program(_ -> "").requireStartable();
+    // With --client, a program for registers needs no greeting, and may connect at once.
+    if (protocol == null && !description.isOfCommands()) {
+      program.requireStartable();
     }
-    Map<String, String> unsupported = new TreeMap<>(delegate(_ -> "").unsupportedWorkloads());
+    Map<String, String> unsupported =
+        new TreeMap<>(
+            protocol == null
+                ? WorkloadCalls.unsupported(operations())
+                : protocol.clients().unsupportedWorkloads());
     String why = "the description sets claims.registers to " + description.claims.registers();
     if (!description.claims.registers().equals("linearizable")) {
       unsupported.put("register", why);
@@ -222,23 +228,24 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
   @Override
   public Client.Factory clients(
       Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
-    return delegate(address)
-        .clients(workload, protocol == null ? node -> node : address, scope, timeoutMillis);
-  }
-
-  private Clients delegate(Function<String, String> proxy) {
-    return protocol == null ? new SystemAdapter(new OwnSystem(program(proxy))) : protocol.clients();
-  }
-
-  ClientProgram program(Function<String, String> proxy) {
-    return new ClientProgram(
-        description,
-        settings,
-        node -> clientValues(node, proxy),
-        address -> namesByAddress.getOrDefault(address, address));
+    if (protocol != null) {
+      return protocol.clients().clients(workload, address, scope, timeoutMillis);
+    }
+    return OperationClients.declaring(
+        operations(),
+        workload.name(),
+        scope,
+        _ -> "",
+        node ->
+            program
+                .start(clientValues(node, address))
+                .naming(answered -> namesByAddress.getOrDefault(answered, answered)));
   }
 
   private Map<String, String> clientValues(String node, Function<String, String> proxy) {
+    if (description.isOfCommands()) {
+      return description.placeholders.atAddress(proxy.apply(node));
+    }
     Map<String, String> values = hooks.values(Objects.requireNonNull(nodes.get(node)));
     if (!followsLeader()) {
       String address = proxy.apply(node);

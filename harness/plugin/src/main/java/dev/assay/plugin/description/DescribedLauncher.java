@@ -29,19 +29,23 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
 
   private final Description description;
   private final NodeHooks hooks;
+  private final String statedVersion;
   private final Map<Path, String> written = new ConcurrentHashMap<>();
   private final Map<Map<String, String>, String> versions = new ConcurrentHashMap<>();
 
-  DescribedLauncher(Description description, NodeHooks hooks) {
+  /** {@code statedVersion} applies unless the description has a command for the version. */
+  DescribedLauncher(Description description, NodeHooks hooks, String statedVersion) {
+    this.statedVersion = statedVersion;
     this.description = description;
     this.hooks = hooks;
   }
 
-  /** Nodes choose their own ports; the name only indicates that they have links. */
+  /** A file's nodes choose their own ports; the name then only indicates that they have links. */
   @Override
   public NodePorts ports() {
-    return new NodePorts(
-        List.of("peer"), OptionalInt.of(description.port), NodePorts.Reach.BY_PORT);
+    OptionalInt client =
+        description.isOfCommands() ? OptionalInt.empty() : OptionalInt.of(description.port);
+    return new NodePorts(List.of(Placeholders.PEER), client, NodePorts.Reach.BY_PORT);
   }
 
   @Override
@@ -53,7 +57,7 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   public String version(Map<String, String> given) {
     return hooks.has("version")
         ? versions.computeIfAbsent(Map.copyOf(given), this::askVersion)
-        : "";
+        : statedVersion;
   }
 
   private String askVersion(Map<String, String> given) {

@@ -2,7 +2,7 @@ package dev.assay.plugin.description;
 
 import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ public final class DescribedSecrets {
             .orElseGet(() -> Secrets.isName(own));
       }
     }
-    return keys.contains(key);
+    return description.isOfCommands() ? Secrets.isName(setting) : keys.contains(key);
   }
 
   /** Whether the hook {@code init} of any group prints a secret. */

@@ -13,7 +13,7 @@ import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.program.Greeting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,40 +55,66 @@ public record DescribedSystem(
     Map<String, String> global = description.placeholders.global(settings);
     SystemDefinition builtIn =
         protocol == null ? null : description.client.define(protocol, global);
+    ClientProgram program = new ClientProgram(description, Map.copyOf(settings));
     NodeHooks hooks = new NodeHooks(description);
-    DescribedLauncher launcher = new DescribedLauncher(description, hooks);
     StartHook started = new StartHook(hooks, description.port);
-    var clients = new DescribedClients(description, builtIn, settings, hooks, started);
-    ClientProgram program = clients.program(_ -> "");
+    var clients = new DescribedClients(description, builtIn, program, hooks, started);
     StatusProbe status = builtIn == null ? null : builtIn.server().probe();
     NodeProbes probes = new NodeProbes(description, hooks, started, status, program);
-    Abilities.CheckedFiles checked = new OwnSystem(program)::durableFiles;
+    ServerDefinition server =
+        description.isOfCommands()
+            ? ofGreeting(program, hooks, probes)
+            : ofFile(builtIn, hooks, probes)
+                .with(Abilities.Bootstrap.class, clients)
+                .with(Abilities.AfterStart.class, hooks.has(StartHook.NAME) ? started : null);
     return new SystemDefinition(
-        withClaims(new ServerDefinition(name(), launcher, probes, claims(builtIn)))
-            .with(Abilities.Containers.class, launcher)
-            .with(DescribedSecrets.class, description.secrets())
-            .with(Abilities.Bootstrap.class, clients)
-            .with(Abilities.CheckedFiles.class, program.logFiles().isEmpty() ? null : checked)
-            .with(Membership.class, description.changesMembers() ? hooks : null)
-            .with(Abilities.AfterStart.class, hooks.has(StartHook.NAME) ? started : null)
-            .with(Abilities.Outage.class, hooks.has("outage") ? hooks : null)
+        server
             .with(Abilities.VirtualTime.class, virtualTime(builtIn))
-            .withActions(description.actions.stream().map(each -> each.runBy(hooks)).toList())
-            .with(
-                Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
-            .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))
-            .with(LeaseClaims.class, lease(builtIn, program))
-            .with(Bounds.class, description.bounds)
-            .with(Abilities.User.class, description.user.orElse(null)),
+            .with(LeaseClaims.class, lease(builtIn, program)),
         clients,
         description.groups.stream()
             .map(group -> group.define(settings, global, builtIns))
             .toList());
   }
 
+  private ServerDefinition ofFile(
+      @Nullable SystemDefinition builtIn, NodeHooks hooks, NodeProbes probes) {
+    DescribedLauncher launcher = new DescribedLauncher(description, hooks, "");
+    String checked = description.claims.checkedFiles();
+    return withClaims(new ServerDefinition(name(), launcher, probes, claims(builtIn)))
+        .with(Abilities.Containers.class, launcher)
+        .with(DescribedSecrets.class, description.secrets())
+        .with(Abilities.CheckedFiles.class, Abilities.CheckedFiles.matching(checked))
+        .with(Membership.class, description.changesMembers() ? hooks : null)
+        .with(Abilities.Outage.class, hooks.has("outage") ? hooks : null)
+        .withActions(description.actions.stream().map(each -> each.runBy(hooks)).toList())
+        .with(Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
+        .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))
+        .with(Bounds.class, description.bounds)
+        .with(Abilities.User.class, description.user.orElse(null));
+  }
+
+  /** Without a file, the client program states the claims, and changes the members. */
+  private ServerDefinition ofGreeting(ClientProgram program, NodeHooks hooks, NodeProbes probes) {
+    Greeting stated = program.greeting();
+    Claims claims =
+        new Claims(
+            description.claims.recovery().toMillis(),
+            Math.max(0, stated.failoverMillis()),
+            stated.keepsData(),
+            stated.consistency(),
+            true);
+    boolean members = stated.operations().containsAll(List.of("members", "leave", "join"));
+    DescribedLauncher launcher = new DescribedLauncher(description, hooks, stated.server());
+    return new ServerDefinition(name(), launcher, probes, claims)
+        .with(Abilities.CheckedFiles.class, Abilities.CheckedFiles.matching(stated.log()))
+        .with(Membership.class, members ? program : null);
+  }
+
   private void check(String key, String value) {
     String plain = key.replaceFirst("^older\\.", "");
-    if (description.groups.stream().noneMatch(group -> group.takes(key))
+    if (!description.isOfCommands()
+        && description.groups.stream().noneMatch(group -> group.takes(key))
         && !description.isVariable(plain)) {
       description.placeholders.check(plain, value, description.secrets().includes(key));
     }
@@ -104,7 +130,7 @@ public record DescribedSystem(
   private @Nullable LeaseClaims lease(@Nullable SystemDefinition builtIn, ClientProgram program) {
     LeaseClaims own = description.lease;
     if (builtIn == null) {
-      return own.isUnstated() ? LeaseClaims.of(program.lease().toMillis()) : own;
+      return own.isUnstated() ? LeaseClaims.of(program.greeting().leaseMillis()) : own;
     }
     return Optional.of(builtIn.server().lease())
         .filter(LeaseClaims::isClaimed)

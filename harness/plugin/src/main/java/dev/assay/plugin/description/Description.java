@@ -24,11 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** A description file that was read and checked. docs/schema/description.json is its schema. */
+/**
+ * A description that was read and checked. It comes from a file, whose schema is
+ * docs/schema/description.json, or {@linkplain #ofCommands from two options}.
+ */
 public final class Description {
   /** A setting of this prefix and a variable's name replaces that entry of {@code environment}. */
   static final String VARIABLE = "env.";
@@ -47,7 +51,10 @@ public final class Description {
   private static final Duration STATE_TIMEOUT = Duration.ofSeconds(1);
 
   final String name;
+
+  /** The port for clients, or {@link Placeholders#ANY_PORT}. */
   final int port;
+
   final Placeholders placeholders;
   final Optional<String> command;
   final Optional<Template> image;
@@ -115,6 +122,20 @@ public final class Description {
     return of(YamlFile.read(file));
   }
 
+  /**
+   * Translates {@code --server} and {@code --client}; {@code server} is empty if the nodes are
+   * started otherwise. The commands run in the working directory. They declare nothing, so the
+   * cluster chooses the ports, any setting is accepted, and the client's greeting has the claims.
+   */
+  public static Description ofCommands(String server, String client) {
+    Map<String, Object> keys = new TreeMap<>(Map.of("claims", Map.of("recovery", "20s")));
+    keys.put("client", Map.of("program", client));
+    if (!server.isEmpty()) {
+      keys.put("command", server);
+    }
+    return new Description(YamlFile.of(Path.of("--client"), keys), "own", List.of(), true);
+  }
+
   static Description of(YamlValue top) {
     var _ =
         top.withKeys(
@@ -128,31 +149,34 @@ public final class Description {
 
   /** Reads the top level or an inline group, whose placeholders may name these groups. */
   Description(YamlValue top, String name, List<String> groupNames) {
+    this(top, name, groupNames, false);
+  }
+
+  private Description(YamlValue top, String name, List<String> groupNames, boolean ofCommands) {
     this.name = name;
     this.top = top;
-    port = top.get("port").integer(1, 65_535);
+    port = ofCommands ? Placeholders.ANY_PORT : top.get("port").integer(1, 65_535);
     placeholders = new Placeholders(top, port, groupNames);
     Map<String, String> global = placeholders.global(Map.of());
     Map<String, String> node = placeholders.withoutCluster(Map.of());
-    Set<String> known = node.keySet();
-    command = top.get("command").optional(value -> Template.script(value, known));
+    Function<YamlValue, String> script =
+        ofCommands ? Template::literalScript : value -> Template.script(value, node.keySet());
+    command = top.get("command").optional(script);
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
-    top.require(command.isPresent() || image.isPresent(), "command or image is missing");
+    top.require(
+        ofCommands || command.isPresent() || image.isPresent(), "command or image is missing");
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
     environment = templates(top.get("environment"), "[A-Za-z_]\\w*", "a variable's name", node);
     files =
         templates(top.get("files"), RELATIVE_PATH, "a relative path in the node's folder", node);
-    top.get("version")
-        .optional(
-            value -> new Hook("version", Template.script(value, global.keySet()), INIT_TIMEOUT))
-        .ifPresent(hook -> hooks.put(hook.name(), hook));
+    readVersion(top.get("version"), global.keySet());
     Map<String, String> ofHooks = withSecret(node, top.get("hooks").withKeys(HOOKS));
     readHooks(top.get("hooks"), ofHooks);
     joinsAfterStart = isAfterStart(top.get("hooks").get("join"));
     actions = DescribedAction.all(top.get("actions"), ofHooks);
-    client = new ClientChoice(top, known, global);
+    client = new ClientChoice(top, script, global);
     claims = claims(top.get("claims"));
     lease = DescribedLease.of(top);
     defaults = defaults(top.get("defaults"), groupNames);
@@ -224,6 +248,12 @@ public final class Description {
   /** Whether the output of the hook {@code init} is a secret for the other hooks. */
   boolean hasSecret() {
     return hooks.containsKey("init") && hooks.containsKey(StartHook.NAME);
+  }
+
+  private void readVersion(YamlValue version, Set<String> known) {
+    if (version.present()) {
+      hooks.put("version", new Hook("version", Template.script(version, known), INIT_TIMEOUT));
+    }
   }
 
   private void readHooks(YamlValue all, Map<String, String> node) {
@@ -362,6 +392,11 @@ public final class Description {
         defaults.get("rate").optional(value -> value.integer(0, 1_000_000)),
         defaults.get("time-limit").optional(YamlValue::time),
         defaults.get("steady-partitions").optional(YamlValue::bool).orElse(false));
+  }
+
+  /** Whether it comes from {@link #ofCommands}, and not from a file. */
+  public boolean isOfCommands() {
+    return port == Placeholders.ANY_PORT;
   }
 
   /** The name of the built-in system whose clients it uses. */

@@ -7,9 +7,9 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.StatusProbe;
-import dev.assay.plugin.HostedProtocol;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.ProgramClient;
+import dev.assay.plugin.system.HostedProtocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +24,7 @@ final class NodeProbes implements StatusProbe {
   /** The mode of a node that gave no answer, which does not show that it has stopped leading. */
   private static final String NO_ROLE = "";
 
+  private static final String LOOPBACK = "127.0.0.1";
   private static final int CONNECT_MILLIS = 500;
   private static final Duration WAIT = Duration.ofMillis(800);
   private static final Duration RESTART_PAUSE = Duration.ofMillis(100);
@@ -31,7 +32,7 @@ final class NodeProbes implements StatusProbe {
   /** Longer than the pause between two probes. */
   private static final Duration IDLE = Duration.ofSeconds(8);
 
-  private final int port;
+  private final Description description;
   private final NodeHooks hooks;
   private final StartHook started;
   private final @Nullable StatusProbe protocol;
@@ -56,7 +57,7 @@ final class NodeProbes implements StatusProbe {
       StartHook started,
       @Nullable StatusProbe protocol,
       ClientProgram program) {
-    this.port = description.port;
+    this.description = description;
     this.started = started;
     this.hooks = hooks;
     this.protocol = protocol;
@@ -82,7 +83,7 @@ final class NodeProbes implements StatusProbe {
   private boolean programAnswersLeads() {
     Boolean known = answersLeads;
     if (known == null) {
-      known = program.operations().contains("leads");
+      known = program.greeting().operations().contains("leads");
       answersLeads = known;
     }
     return known;
@@ -110,20 +111,56 @@ final class NodeProbes implements StatusProbe {
       if (protocol != null && !hooks.has("ready") && !hooks.has("leader")) {
         return new StatusCache.Result(ask(protocol, node), true);
       }
-      // A virtual cluster asks only a node that listens, so a connection would show nothing more.
-      String closed = Machine.current().isVirtual() ? "" : portFailure(node, port);
+      String closed = portFailure(node);
       return closed.isEmpty()
           ? cache.status(node.name(), () -> probe(node))
           : new StatusCache.Result(cache.down(node.name(), closed), true);
     } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return new StatusCache.Result(new NodeStatus(false, "", -1, "interrupted"), true);
+      return new StatusCache.Result(interrupted(), true);
     }
+  }
+
+  /** Only {@code --client} can be used on a cluster of which just the addresses are known. */
+  @Override
+  public NodeStatus statusOf(String host, int port) {
+    String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    try {
+      return cache.status(address, () -> roleAt(address)).status();
+    } catch (InterruptedException _) {
+      return interrupted();
+    }
+  }
+
+  private NodeStatus roleAt(String address) {
+    try {
+      return programRole(address, description.placeholders.atAddress(address));
+    } catch (InterruptedException _) {
+      return interrupted();
+    }
+  }
+
+  private static NodeStatus interrupted() {
+    Thread.currentThread().interrupt();
+    return new NodeStatus(false, "", -1, "interrupted");
+  }
+
+  private String portFailure(NodePlan node) {
+    // A virtual cluster asks only a node that listens, so a connection would show nothing more.
+    if (Machine.current().isVirtual()) {
+      return "";
+    }
+    if (!description.isOfCommands()) {
+      return portFailure(node, description.port);
+    }
+    return description.hasCommand() ? portFailure(LOOPBACK, node.clientPort()) : "";
   }
 
   /** Why the node's port accepts no connection; empty if it does. */
   static String portFailure(NodePlan node, int port) {
-    String host = node.hosts().getOrDefault(node.name(), "127.0.0.1");
+    return portFailure(node.hosts().getOrDefault(node.name(), LOOPBACK), port);
+  }
+
+  private static String portFailure(String host, int port) {
     try (Socket socket = Machine.current().socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
       return "";
@@ -139,8 +176,7 @@ final class NodeProbes implements StatusProbe {
     } catch (IOException e) {
       return open(NO_ROLE, ErrorText.message(e));
     } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return new NodeStatus(false, "", -1, "interrupted");
+      return interrupted();
     }
   }
 
@@ -154,15 +190,23 @@ final class NodeProbes implements StatusProbe {
     if (protocol != null) {
       return ask(protocol, node);
     }
+    return description.isOfCommands()
+        ? roleAt(LOOPBACK + ":" + node.clientPort())
+        : programRole(node.name(), hooks.values(node));
+  }
+
+  /** Asks the client program, which is started with these values unless one is idle. */
+  private NodeStatus programRole(String node, Map<String, String> values)
+      throws InterruptedException {
     if (!reportsLeader()) {
       return open("serving", "ready");
     }
     try {
-      return leads(node);
+      return leads(node, values);
     } catch (IOException e) {
       // A restart breaks the connection once. Starting a program for every query would starve the
       // machine.
-      int failed = failures.merge(node.name(), 1, Integer::sum);
+      int failed = failures.merge(node, 1, Integer::sum);
       if (failed > 1) {
         MonotonicClock.pause(RESTART_PAUSE.multipliedBy(Math.min(failed, 10)));
       }
@@ -174,36 +218,38 @@ final class NodeProbes implements StatusProbe {
   private static NodeStatus ask(StatusProbe protocol, NodePlan node) {
     return protocol instanceof HostedProtocol
         ? protocol.status(node)
-        : protocol.statusOf("127.0.0.1", node.clientPort());
+        : protocol.statusOf(LOOPBACK, node.clientPort());
   }
 
   private static NodeStatus open(String mode, String detail) {
     return new NodeStatus(true, mode, -1, detail);
   }
 
-  private NodeStatus leads(NodePlan node) throws IOException, InterruptedException {
-    Idle waiting = idle.remove(node.name());
-    ProgramClient client = waiting == null ? program.start(hooks.values(node)) : waiting.client;
+  private NodeStatus leads(String node, Map<String, String> values)
+      throws IOException, InterruptedException {
+    Idle waiting = idle.remove(node);
+    ProgramClient client = waiting == null ? program.start(values) : waiting.client;
     try {
       if (!(client.call("leads", "", null) instanceof Boolean leads)) {
         throw new IOException(
             "the client program's answer to 'leads' is not a boolean: "
-                + Words.quoted(client.lastAnswer()));
+                + Words.quoted(client.process().lastAnswer()));
       }
-      failures.remove(node.name());
+      failures.remove(node);
       NodeStatus status =
           open(leads ? "leader" : "follower", "leads: " + leads)
-              .with(DescribedInvariants.first(claims, client.state()));
+              .with(DescribedInvariants.first(claims, client.process().state()));
       if (!hooks.has(StateHook.NAME) && DescribedInvariants.lacksValue(claims, status)) {
         status =
             status.refusing(
-                "the client program answered leads with " + Words.quoted(client.lastAnswer()));
+                "the client program answered leads with "
+                    + Words.quoted(client.process().lastAnswer()));
       }
       keep(node, client);
       return status;
     } catch (IOException | InterruptedException e) {
       // A program that reports a failure may reconnect by itself, but need not.
-      if (e instanceof NotDoneException && failures.getOrDefault(node.name(), 0) < 1) {
+      if (e instanceof NotDoneException && failures.getOrDefault(node, 0) < 1) {
         keep(node, client);
       } else {
         client.close();
@@ -212,14 +258,14 @@ final class NodeProbes implements StatusProbe {
     }
   }
 
-  private void keep(NodePlan node, ProgramClient client) {
+  private void keep(String node, ProgramClient client) {
     Idle again = new Idle(client, MonotonicClock.nanos());
-    idle.put(node.name(), again);
+    idle.put(node, again);
     Machine.current()
         .after(
             IDLE,
             () -> {
-              if (idle.remove(node.name(), again)) {
+              if (idle.remove(node, again)) {
                 client.close();
               }
             });

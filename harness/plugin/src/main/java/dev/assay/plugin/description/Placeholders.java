@@ -14,6 +14,12 @@ import java.util.stream.Collectors;
 
 /** The placeholders of a description, and their values. */
 final class Placeholders {
+  /** Stands for the port of a description whose nodes get their ports from the cluster. */
+  static final int ANY_PORT = 0;
+
+  /** The name of the port between nodes. */
+  static final String PEER = "peer";
+
   private static final String KEY = "[a-z][a-z0-9-]*";
   private static final String KEY_FORM = "lower-case letters, digits and dashes";
   private static final List<String> OF_MEMBER =
@@ -120,6 +126,9 @@ final class Placeholders {
 
   /** All values for a node. */
   Map<String, String> of(NodePlan plan, boolean joined) {
+    if (port == ANY_PORT) {
+      return withAnyPort(plan);
+    }
     Map<String, String> values = node(plan, plan.name());
     values.put("joined", Boolean.toString(joined));
     values.put("nodes", Integer.toString(plan.numbers().size()));
@@ -135,8 +144,33 @@ final class Placeholders {
     return values;
   }
 
+  /**
+   * The values for {@code --server}. A node may reach each peer through a proxy port of its own.
+   */
+  private Map<String, String> withAnyPort(NodePlan plan) {
+    String host = plan.hosts().getOrDefault(plan.name(), "127.0.0.1");
+    Map<String, String> values = atAddress(host + ":" + plan.clientPort());
+    plan.settings().forEach((key, value) -> values.put("set." + key, value));
+    values.put("data", plan.folder().resolve("data").toString());
+    values.put("peer-address", host + ":" + plan.listen().get(PEER));
+    List<String> peers = new ArrayList<>();
+    new TreeMap<>(plan.peers())
+        .forEach((name, ports) ->
+            peers.add(name + "=" + plan.hosts().get(name) + ":" + ports.get(PEER)));
+    values.put("peers", String.join(",", peers));
+    return values;
+  }
+
+  /** The values for {@code --client}, which knows only the address of its node. */
+  Map<String, String> atAddress(String address) {
+    return new TreeMap<>(Map.of("here", here.toString(), "address", address));
+  }
+
   /** All values, for an address at which nothing can listen. */
   Map<String, String> withoutCluster(Map<String, String> given) {
+    if (port == ANY_PORT) {
+      return atAddress("127.0.0.1:0");
+    }
     Map<String, String> values = of(NO_NODE.withSettings(given), false);
     values.putAll(Map.of("port", "0", "address", "127.0.0.1:0", "addresses", "127.0.0.1:0"));
     return values;

@@ -16,6 +16,7 @@ record Template(String text) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\\\\\{\\{|\\{\\{ *([A-Za-z][\\w.-]*) *}}");
   private static final int MOST_LEVELS = 1_000;
+  private static final String IN_FOLDER = "cd \"$ASSAY_HERE\" || exit\n";
   private static final Pattern NUMERIC =
       Pattern.compile(
           "(member\\.)?(number|index)|choice|((?!set\\.|list\\.)[\\w-]+\\.)?(port|nodes)");
@@ -74,7 +75,7 @@ record Template(String text) {
   static String script(YamlValue value, Collection<String> known) {
     String text = value.text();
     var _ = placeholders(value, text, known);
-    StringBuilder script = new StringBuilder("cd \"$ASSAY_HERE\" || exit\n");
+    StringBuilder script = new StringBuilder(IN_FOLDER);
     Quoting quoting = new Quoting();
     Matcher found = PLACEHOLDER.matcher(text);
     for (int at = 0; at < text.length(); ) {
@@ -90,6 +91,11 @@ record Template(String text) {
       }
     }
     return script.toString();
+  }
+
+  /** Like {@link #script}, for a command that has no placeholders, whatever it looks like. */
+  static String literalScript(YamlValue value) {
+    return IN_FOLDER + value.text();
   }
 
   /** Follows the quotes and substitutions of a shell command. */

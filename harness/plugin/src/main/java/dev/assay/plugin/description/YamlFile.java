@@ -7,8 +7,10 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -36,22 +38,35 @@ public final class YamlFile {
   private int nodes;
   private long characters;
 
-  private YamlFile(Path path) throws IOException {
+  private YamlFile(Path path, TextFile content) {
     this.path = path;
-    try {
-      this.content = TextFile.read(path, MOST_BYTES);
-    } catch (IllegalArgumentException | CharConversionException unusable) {
-      throw new IllegalArgumentException(path + ": " + unusable.getMessage(), unusable);
-    }
+    this.content = content;
   }
 
   public static YamlValue read(Path path) throws IOException {
-    YamlFile file = new YamlFile(path);
-    Node top = file.parse();
-    if (top != null) {
-      file.check(top, 0);
+    TextFile content;
+    try {
+      content = TextFile.read(path, MOST_BYTES);
+    } catch (IllegalArgumentException | CharConversionException unusable) {
+      throw new IllegalArgumentException(path + ": " + unusable.getMessage(), unusable);
     }
-    return new YamlValue(file, "", 1, top);
+    return new YamlFile(path, content).top();
+  }
+
+  /** These texts and maps, as if they had been read from a file at this path. */
+  static YamlValue of(Path path, Map<String, Object> entries) {
+    DumperOptions exact = new DumperOptions();
+    exact.setDefaultScalarStyle(DumperOptions.ScalarStyle.DOUBLE_QUOTED);
+    exact.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+    return new YamlFile(path, TextFile.of(new Yaml(exact).dump(entries))).top();
+  }
+
+  private YamlValue top() {
+    Node top = parse();
+    if (top != null) {
+      check(top, 0);
+    }
+    return new YamlValue(this, "", 1, top);
   }
 
   private @Nullable Node parse() {

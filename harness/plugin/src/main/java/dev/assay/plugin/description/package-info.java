@@ -1,6 +1,6 @@
 /**
- * Systems described by a YAML file (docs/reference/description.md). {@link
- * dev.assay.plugin.description.Description} reads and checks the file, and {@link
+ * Systems described by a YAML file (docs/reference/description.md), or by {@code --server} and
+ * {@code --client}. {@link dev.assay.plugin.description.Description} checks them, and {@link
  * dev.assay.plugin.description.DescribedSystem} starts and queries the nodes. This package is not
  * public API; the file format is.
  *

@@ -26,7 +26,7 @@ import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.plugin.OperationClients;
+import dev.assay.plugin.clients.OperationClients;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.time.Duration;

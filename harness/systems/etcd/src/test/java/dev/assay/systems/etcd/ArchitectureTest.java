@@ -30,7 +30,8 @@ final class ArchitectureTest {
                         "dev.assay.systems.etcd..",
                         "dev.assay.core..",
                         "dev.assay.checker..",
-                        "dev.assay.plugin")))
+                        "dev.assay.plugin",
+                        "dev.assay.plugin.clients")))
         .check(classes);
   }
 }

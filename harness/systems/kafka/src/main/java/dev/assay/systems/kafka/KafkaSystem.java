@@ -6,7 +6,7 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.OperationClient;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

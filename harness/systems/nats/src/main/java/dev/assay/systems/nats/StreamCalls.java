@@ -1,6 +1,6 @@
 package dev.assay.systems.nats;
 
-import dev.assay.plugin.InstalledSystem;
+import dev.assay.plugin.system.InstalledSystem;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamSubscription;

@@ -4,7 +4,7 @@ import dev.assay.checker.KnownNames;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.ClientSecurity;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.OperationClient;
-import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.system.ProtocolSystem;
 import dev.assay.systems.sql.SqlOptions.Isolation;
 import java.io.IOException;
 import java.sql.Connection;
