@@ -45,7 +45,7 @@ class Connection(socketserver.StreamRequestHandler):
 if sys.argv[1:] == ["server"]:
     with open(os.environ["ASSAY_DATA"] + "/1.log", "a+b") as log:
         while log.tell() < len(LOG):
-            log.write(LOG[log.tell():][:3000])
+            log.write(LOG[log.tell():][:1000])
             log.flush()
             os.fsync(log.fileno())
         log.seek(0)
