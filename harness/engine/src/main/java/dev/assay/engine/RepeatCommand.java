@@ -29,7 +29,8 @@ public final class RepeatCommand {
     return command(name, spec, List.of(RunOption.SYSTEM, RunOption.CLUSTER, RunOption.START_DATE));
   }
 
-  private static PastedCommand command(String name, RunSpec spec, List<RunOption<?>> options) {
+  /** A command with the user's own parts, and with those of these options that it needs. */
+  public static PastedCommand command(String name, RunSpec spec, List<RunOption<?>> options) {
     PastedCommand command = new PastedCommand(name).words(spec.own().options());
     options.stream()
         .filter(option -> isNeeded(option, spec))

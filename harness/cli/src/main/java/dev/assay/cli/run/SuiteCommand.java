@@ -12,6 +12,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.RunOption;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
@@ -198,26 +199,22 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
 
   /** The command that repeats the suite. */
   private PastedCommand again(SuiteRequest request) {
+    RunRequest given = target.request(null);
+    target.setTimes(given);
+    given.set(RunOption.TIME_LIMIT, timeLimit);
     // The commands of shards must be equal, whenever they start.
-    Object startDate = shard == null ? request.base().startDate() : target.startDate;
-    return new PastedCommand("suite")
-        .option("--cluster", target.cluster, Backends.PROCESS.name())
+    if (shard == null && !request.base().startDate().isEmpty()) {
+      given.set(RunOption.START_DATE, StartDate.of(request.base()));
+    }
+    return given
+        .command("suite")
         .option("--system", String.join(",", systems), RunRequest.DEFAULTS.system())
-        .words(target.own().options())
-        .option("--nodes", target.nodes, target.own().file().isEmpty() ? "3" : "")
         .option("--profile", profile, Profile.QUICK.word())
         .option("--workload", String.join(",", workloads))
         .option("--faults", String.join(",", faults))
-        .option("--fault-duration", target.times().duration())
-        .option("--fault-interval", target.times().interval())
-        .words(target.times().steady() ? List.of("--steady-partitions") : List.of())
-        .option("--time-limit", timeLimit == null ? "" : TimeRange.text(timeLimit.toMillis()))
         .option("--time-budget", timeBudget == null ? "" : TimeRange.text(timeBudget.toMillis()))
         .option("--seeds", seeds)
-        .option("--bug", target.bug)
-        .settings(target.settings)
         .option("--parallel", parallel)
-        .option(StartDate.OPTION, startDate)
         .option("--seed", request.base().seed());
   }
 

@@ -1,6 +1,7 @@
 package dev.assay.engine.define;
 
 import dev.assay.cluster.docker.UsersContainers;
+import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.RunOption;
@@ -74,6 +75,12 @@ public final class RunRequest {
   /** The settings that the user has given. */
   public Map<String, String> settings() {
     return over(DEFAULTS).settings();
+  }
+
+  /** The command of this name with the user's own parts and the options that are set. */
+  public PastedCommand command(String name) {
+    List<RunOption<?>> options = RunOption.all().stream().filter(this::has).toList();
+    return RepeatCommand.command(name, over(DEFAULTS).withOwn(own), options);
   }
 
   /** One test per workload, ready to run here. Throws {@link UsageException} if invalid. */
