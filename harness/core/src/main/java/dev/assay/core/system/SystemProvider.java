@@ -1,5 +1,6 @@
 package dev.assay.core.system;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -10,6 +11,11 @@ import java.util.Map;
 public interface SystemProvider {
   /** The name on the command line. */
   String name();
+
+  /** This system with the server that the distribution bundles, if it starts such a one. */
+  default SystemProvider withServerJars(List<Path> jars) {
+    return this;
+  }
 
   /** The defaults of servers that the user starts, where claims depend on them. */
   default Map<String, String> stockSettings() {

@@ -11,7 +11,6 @@ import dev.assay.engine.workload.PluginJar;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.description.Description;
 import dev.assay.plugin.system.OwnSystem;
-import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds systems under test, each on its own class path within the distribution. */
 public final class Systems {
-  private static final String SERVER_CLASS_PATH = "assay.server.classpath";
-
   /** One for each built-in system, since loading its client library can take seconds. */
   private static final Map<List<Path>, ClassLoader> LOADERS = new HashMap<>();
 
@@ -43,30 +40,33 @@ public final class Systems {
     if (!name.matches("[a-z0-9-]+") || !Files.isDirectory(folder)) {
       throw UsageException.unknown("system", name, names());
     }
-    List<String> server = jars(server(name)).stream().map(Path::toString).toList();
-    System.setProperty(SERVER_CLASS_PATH, String.join(File.pathSeparator, server));
     List<Path> jars = jars(folder);
     ClassLoader loader = LOADERS.get(jars);
     if (loader == null) {
       loader = loader(jars, new SharedClasses());
       LOADERS.put(jars, loader);
     }
-    return find(name, loader)
-        .orElseThrow(() -> new IOException(folder + " contains no system named " + name));
+    SystemProvider system =
+        find(name, loader)
+            .orElseThrow(() -> new IOException(folder + " contains no system named " + name));
+    return extended(system.withServerJars(jars(server(name))));
+  }
+
+  private static SystemProvider extended(SystemProvider system) {
+    return SystemExtension.of(system.name()).map(it -> it.extend(system)).orElse(system);
   }
 
   private static Optional<SystemProvider> find(String name, ClassLoader loader) {
     return ServiceLoader.load(SystemProvider.class, loader).stream()
         .map(ServiceLoader.Provider::get)
         .filter(system -> system.name().equals(name))
-        .findFirst()
-        .map(system -> SystemExtension.of(name).map(it -> it.extend(system)).orElse(system));
+        .findFirst();
   }
 
   /** Loads a system for client use only; the class path suffices, without a distribution. */
   public static SystemProvider client(String name) throws IOException {
     Optional<SystemProvider> found = find(name, Thread.currentThread().getContextClassLoader());
-    return found.isPresent() ? found.get() : named(name);
+    return found.isPresent() ? extended(found.get()) : named(name);
   }
 
   /** The user's system, picked by {@code name} if there are several; null for a built-in one. */

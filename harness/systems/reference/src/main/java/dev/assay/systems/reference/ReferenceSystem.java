@@ -50,9 +50,6 @@ public final class ReferenceSystem
       new ClaimedInvariants(
           "epoch", "", List.of("zxid"), List.of("epoch"), Map.of("zxid", "znodes"), "zxid", true);
 
-  /** The system property with the server's class path; set by the launcher. */
-  public static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
-
   private static final String MAIN = "dev.assay.server.runtime.Main";
 
   /** The training run for the AOT cache, which halves a server's startup time. */
@@ -94,19 +91,24 @@ public final class ReferenceSystem
           "jdk.jfr",
           "jdk.unsupported");
 
-  /** Captured once: a concurrent lookup of another system changes the property. */
   private final String classPath;
 
   private final @Nullable RingLayout ring;
 
-  /** For {@link java.util.ServiceLoader}. */
+  /** For {@link java.util.ServiceLoader}; starts the server on this JVM's class path. */
   public ReferenceSystem() {
-    this(System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path", "")), null);
+    this(System.getProperty("java.class.path", ""), null);
   }
 
   private ReferenceSystem(String classPath, @Nullable RingLayout ring) {
     this.classPath = classPath;
     this.ring = ring;
+  }
+
+  @Override
+  public ReferenceSystem withServerJars(List<Path> jars) {
+    List<String> entries = jars.stream().map(Path::toString).toList();
+    return new ReferenceSystem(String.join(File.pathSeparator, entries), ring);
   }
 
   @Override

@@ -79,8 +79,7 @@ final class DockerClusterIT {
         jars.add(entry);
       }
     }
-    System.setProperty(ReferenceSystem.CLASS_PATH_PROPERTY, String.join(File.pathSeparator, jars));
-    return new ReferenceSystem();
+    return new ReferenceSystem().withServerJars(jars.stream().map(Path::of).toList());
   }
 
   private String packed(String classes) throws IOException, InterruptedException {

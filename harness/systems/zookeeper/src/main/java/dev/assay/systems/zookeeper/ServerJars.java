@@ -20,9 +20,6 @@ import java.util.stream.Stream;
  * user's folder, such as {@code lib} of a release or a custom build.
  */
 record ServerJars(List<Path> all) {
-  /** The system property with the bundled server's class path. */
-  static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
-
   /** The setting that names a folder of another server's jars. */
   static final String SETTING = "jars";
 
@@ -66,10 +63,9 @@ record ServerJars(List<Path> all) {
     return jars;
   }
 
-  /** The bundled jars. */
-  static ServerJars supplied() {
-    String classPath =
-        System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path", ""));
+  /** The jars on this JVM's class path. */
+  static ServerJars ofThisJvm() {
+    String classPath = System.getProperty("java.class.path", "");
     return new ServerJars(
         Stream.of(classPath.split(File.pathSeparator, -1))
             .filter(entry -> entry.endsWith(".jar"))

@@ -100,11 +100,24 @@ public final class ZooKeeperSystem
           "jdk.jfr",
           "jdk.unsupported");
 
-  /** Captured once: a concurrent lookup of another system changes the class path. */
-  private final ServerJars supplied = ServerJars.supplied();
+  private final ServerJars supplied;
 
   /** The started nodes as {@code reconfig} takes them: it refuses a line without a client port. */
   private final Map<String, String> lines = new ConcurrentHashMap<>();
+
+  /** For {@link java.util.ServiceLoader}. */
+  public ZooKeeperSystem() {
+    this(ServerJars.ofThisJvm());
+  }
+
+  private ZooKeeperSystem(ServerJars supplied) {
+    this.supplied = supplied;
+  }
+
+  @Override
+  public ZooKeeperSystem withServerJars(List<Path> jars) {
+    return new ZooKeeperSystem(new ServerJars(jars));
+  }
 
   @Override
   public String name() {

@@ -43,7 +43,7 @@ final class UpgradeIT {
         Files.copy(jar, older.resolve(jar.getFileName()));
       }
     }
-    for (Path jar : ServerJars.supplied().all()) {
+    for (Path jar : ServerJars.ofThisJvm().all()) {
       String name = String.valueOf(jar.getFileName());
       if (!name.startsWith("zookeeper-")) {
         Files.copy(jar, older.resolve(name));
