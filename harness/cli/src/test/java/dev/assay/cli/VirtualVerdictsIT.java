@@ -212,10 +212,11 @@ final class VirtualVerdictsIT {
       throws IOException, InterruptedException {
     describe("date -u +%FT%TZ;", "");
     Instant before = Instant.now();
-    assay(0, RUN.replace("--cluster ", "--cluster="));
+    String printed = assay(0, RUN.replace("--cluster ", "--cluster=")).out();
     Instant start = StartDate.of(RunSpecJson.read(latest().resolve("run.json")).spec());
     assertThat(start).isBetween(before, Instant.now().plus(Duration.ofHours(12)));
-    assertThat(latest().resolve("junit.xml")).content().contains("--start-date " + start);
+    assertThat(printed).contains("--start-date " + start);
+    assertThat(latest().resolve("junit.xml")).content().contains("run --replay ");
     assay(0, RUN + " --start-date 2040-02-03");
     assertThat(assay(0, "run --replay " + latest()).err()).contains("equal to the replayed run's");
     assertThat(latest().resolve("nodes/n1/server.log")).content().contains("2040-02-03T00:00:00Z");
