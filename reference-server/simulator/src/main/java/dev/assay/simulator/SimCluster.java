@@ -28,7 +28,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
       Collections.unmodifiableSet(
           new TreeSet<>(
               Stream.of(
-                      LinkFaults.KINDS,
+                      SimLinkFaults.KINDS,
                       ProcessFaults.KINDS,
                       DiskFaults.KINDS,
                       DamageFaults.KINDS,
@@ -78,7 +78,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
     this.holds = new HoldFaults(ensemble);
     this.sites = new SiteFaults(ensemble);
     DownNodes down = new DownNodes(ensemble, event -> listener.accept(event));
-    add(LinkFaults.KINDS, new LinkFaults(ensemble));
+    add(SimLinkFaults.KINDS, new SimLinkFaults(ensemble));
     add(ProcessFaults.KINDS, new ProcessFaults(ensemble, down));
     add(DiskFaults.KINDS, new DiskFaults(ensemble, down));
     add(DamageFaults.KINDS, new DamageFaults(ensemble, down));

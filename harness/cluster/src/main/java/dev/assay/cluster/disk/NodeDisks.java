@@ -3,7 +3,6 @@ package dev.assay.cluster.disk;
 import static dev.assay.cluster.fault.EvidenceText.millis;
 
 import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.Excuses;
@@ -16,7 +15,6 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.Abilities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,14 +24,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator;
 
 /** The disks of a cluster's nodes; empty unless a disk fault is planned. */
 public final class NodeDisks implements AutoCloseable {
@@ -153,8 +149,8 @@ public final class NodeDisks implements AutoCloseable {
 
   /**
    * {@code disk-slow} (every sync takes longer), {@code disk-full} and {@code disk-readonly} (every
-   * change fails), {@code disk-error} (the node's next write or sync fails, once), and {@code
-   * power-loss} (the process is killed and its unsynced data is lost).
+   * change fails), {@code disk-error} (the node's next write or sync fails, once), and {@link
+   * PowerLossFault}.
    *
    * <p>A process that received an error may exit, and that exit is excused. Healing restarts each
    * such node whether it exited or not; with {@code restart=false} only if it exited.
@@ -172,30 +168,11 @@ public final class NodeDisks implements AutoCloseable {
             ActionKind.DISK_ERROR,
             ActionKind.POWER_LOSS);
 
-    /** Half of the power losses keep only what was synced. */
-    private static final List<DiskLoss> LOSSES =
-        List.of(
-            DiskLoss.UNSYNCED,
-            DiskLoss.UNSYNCED,
-            DiskLoss.UNSYNCED,
-            DiskLoss.DATA,
-            DiskLoss.ZEROS,
-            DiskLoss.PARTIAL);
-
     /** How long a fault waits for the node's call by default. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** How long healing waits for a disk to be fast again. */
     private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    /** How long a power loss waits for unsynced writes by default. */
-    private static final Duration UNSYNCED_LIMIT = Duration.ofMillis(300);
-
-    /** How long all syncs of busy disks are delayed before a power loss blocks them. */
-    private static final Duration LEAD_IN = Duration.ofMillis(30);
-
-    /** The time allowed for a reply to reach its client. */
-    private static final Duration ANSWER = Duration.ofMillis(50);
 
     /** A probe that takes less is not slow. */
     private static final long PROMPT_NANOS = 100_000_000;
@@ -206,6 +183,7 @@ public final class NodeDisks implements AutoCloseable {
     private static final double NANOS_PER_MILLI = 1e6;
     private final Map<String, NodeDisk> disks;
     private final NodeFaults processes;
+    private final PowerLossFault powerLoss;
 
     /** Each disk's refusal count before a fault, by fault id and node. */
     private final Map<Integer, Map<String, Long>> before = new ConcurrentHashMap<>();
@@ -213,6 +191,7 @@ public final class NodeDisks implements AutoCloseable {
     DiskFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
       this.disks = disks;
       this.processes = processes;
+      this.powerLoss = new PowerLossFault(disks, processes);
       processes.onKill(name -> disk(name).troubles().named().nodeKilled());
       processes.beforeRestart(name -> disk(name).clearWriteBackErrors());
       processes.stalledIf(name -> disk(name).troubles().named().holds());
@@ -244,7 +223,7 @@ public final class NodeDisks implements AutoCloseable {
         }
       }
       return switch (action.kind()) {
-        case POWER_LOSS -> powerLoss(action);
+        case POWER_LOSS -> powerLoss.inject(action);
         case DISK_SLOW -> slow(action);
         case DISK_ERROR -> error(action);
         default -> refuse(action);
@@ -269,8 +248,7 @@ public final class NodeDisks implements AutoCloseable {
     @Override
     public Evidence heal(FaultAction action) throws IOException, InterruptedException {
       if (action.kind() == ActionKind.POWER_LOSS) {
-        steady(action);
-        return processes.restart(action);
+        return powerLoss.heal(action);
       }
       action.nodes().forEach(node -> disk(node).troubles().end(action.id()));
       Evidence works = works(action);
@@ -294,107 +272,6 @@ public final class NodeDisks implements AutoCloseable {
           works.proven() && again.proven(),
           again.proof().isEmpty() ? works.proof() : works.proof() + "; " + again.proof(),
           again.details());
-    }
-
-    /**
-     * A power loss discards nothing if all is synced. So this blocks the syncs of every writing
-     * node, and gives a node that does not wait for its sync the time to acknowledge.
-     */
-    private void blockSyncs(FaultAction action) throws IOException, InterruptedException {
-      long millis = action.figure(FaultAction.WAIT_MILLIS, UNSYNCED_LIMIT.toMillis());
-      List<String> running =
-          action.nodes().stream()
-              .filter(name -> processes.node(name).running().isPresent())
-              .toList();
-      delaySyncs(running.stream().map(name -> disk(name).troubles()).toList());
-      running.forEach(name -> disk(name).power().fade());
-      boolean writing =
-          Deadline.in(Duration.ofMillis(millis))
-              .poll(() -> running.stream().allMatch(name -> disk(name).calls().unsynced()));
-      if (writing) {
-        var _ = Deadline.in(ANSWER).poll(() -> false);
-      }
-    }
-
-    private void steady(FaultAction action) {
-      action.nodes().forEach(name -> disk(name).power().steady());
-    }
-
-    /**
-     * Lets a node that does not wait for its syncs get ahead of its disk. Once they are blocked, a
-     * leader that does wait for its own sends nothing more. A held call already marks the moment.
-     */
-    private static void delaySyncs(List<DiskTroubles> targets)
-        throws IOException, InterruptedException {
-      if (targets.stream().anyMatch(disk -> disk.latency().isInstant())
-          && targets.stream().noneMatch(disk -> disk.named().holds())) {
-        // With a margin, since the wait may end late.
-        targets.forEach(disk -> disk.latency().delayAll(LEAD_IN.multipliedBy(3)));
-        var _ = Deadline.in(LEAD_IN).poll(() -> false);
-      }
-    }
-
-    private Evidence cutPower(FaultAction action, boolean atOnce)
-        throws IOException, InterruptedException {
-      try {
-        if (!atOnce) {
-          blockSyncs(action);
-        }
-        return processes.killRunning(action, () -> action.nodes().forEach(this::switchOff));
-      } finally {
-        steady(action);
-      }
-    }
-
-    private void switchOff(String node) {
-      disk(node).power().cut();
-      processes.node(node).powerOff();
-    }
-
-    private Evidence powerLoss(FaultAction action) throws IOException, InterruptedException {
-      boolean sudden = Boolean.TRUE.equals(action.parameters().get(FaultAction.SUDDEN));
-      Object blocked = action.parameters().get(SYNCS_BLOCKED);
-      if (Boolean.FALSE.equals(blocked)) {
-        blockSyncs(action);
-        return Evidence.unproven("the syncs are blocked, but the power is still on");
-      }
-      boolean allDown = processes.down(action).equals(action.nodes());
-      Evidence killed = cutPower(action, sudden || blocked != null);
-      if (allDown && !killed.proven()) {
-        // The nodes have exited by themselves, as they may after a disk error.
-        killed = killed.with(Events.INAPPLICABLE, Events.INAPPLICABLE_ALWAYS);
-      }
-      boolean all = sudden || Boolean.TRUE.equals(action.parameters().get(FaultAction.LOSE_ALL));
-      RandomGenerator random = new SplittableRandom(action.id());
-      List<String> seen = new ArrayList<>();
-      Map<String, Object> details = new TreeMap<>(killed.details());
-      for (String name : action.nodes()) {
-        if (processes.node(name).running().isPresent()) {
-          return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
-        }
-        processes.node(name).lostPower();
-        DiskLoss drawn = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
-        DiskLoss kind = variant(drawn, action, name);
-        LostChanges loss = disk(name).calls().lose(kind, random.nextLong());
-        details.put(name + " bytes lost", loss.bytes());
-        if (disk(name).mayRelyOnMissedSyncs()) {
-          details.put(Events.MISSED_SYNCS, true);
-        }
-        seen.add(
-            loss.text(name)
-                + (kind == DiskLoss.ZEROS && loss.bytes() > 0 ? "; any append left zeros" : ""));
-      }
-      return new Evidence(
-          killed.proven(), killed.proof() + "; " + String.join(", ", seen), details);
-    }
-
-    private DiskLoss variant(DiskLoss drawn, FaultAction action, String node) {
-      if (Boolean.TRUE.equals(action.parameters().get(FaultAction.ZEROS))) {
-        return DiskLoss.ZEROS;
-      }
-      boolean posix =
-          processes.node(node).server().ability(Abilities.SyncsFolders.class).isPresent();
-      return drawn == DiskLoss.UNSYNCED && posix ? DiskLoss.FOLDERS : drawn;
     }
 
     private Evidence slow(FaultAction action) throws IOException {

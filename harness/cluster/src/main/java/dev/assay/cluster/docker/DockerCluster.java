@@ -78,7 +78,6 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       nodes.put(node.name(), layout.node(node, node.first(planned), devices, this::tell));
     }
     this.network = new NodeNetworks(nodes);
-    LinkFaults clients = new LinkFaults(layout.proxy());
     ContainerEngine engine = layout.engine();
     List<FaultFamily> families =
         nodeFaults(
@@ -87,7 +86,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
             Optional.of(new ContainerLimiter(engine, nodes)));
     Set<ActionKind> kinds = new TreeSet<>(capabilities().actions());
     kinds.retainAll(LinkFaults.KINDS);
-    families.add(new NetworkFaults(network, clients, kinds, layout instanceof ContainerLayout));
+    families.add(
+        new NetworkFaults(network, layout.proxy(), kinds, layout instanceof ContainerLayout));
     dispatcher.add(families);
     hostClients(new ClientFaults.Hosting(topology.clientsFollowLeader(), Optional.empty(), run));
   }

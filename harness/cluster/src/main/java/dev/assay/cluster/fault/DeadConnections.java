@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -19,23 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * must have lost data of a server while the links work otherwise. The heal resets the ends that are
  * still open, as Linux would much later, so nothing of the fault outlasts it.
  */
-public final class DeadConnections implements FaultFamily {
+public final class DeadConnections {
   public static final Set<ActionKind> KINDS = Set.of(ActionKind.DEAD_CONNECTION);
 
   private static final long PATIENCE_MILLIS = 2_000;
 
-  private final Links links;
+  private final FaultyLinks links;
+  private final LinkOverlap overlap;
   private final Map<Integer, Victim> victims = new ConcurrentHashMap<>();
-
-  /** How a hosting does it. Calls block for a bounded time. */
-  public interface Links {
-    /** Waits until a connection on the links carries data, and ends it. Empty if none has. */
-    Optional<Victim> sever(FaultAction action, Deadline deadline)
-        throws IOException, InterruptedException;
-
-    /** Whether Assay's own messages pass on those of these links that no other fault blocks. */
-    boolean pass(List<Link> links) throws IOException, InterruptedException;
-  }
 
   /** A connection that has died. */
   public interface Victim {
@@ -57,17 +47,12 @@ public final class DeadConnections implements FaultFamily {
     void end() throws IOException, InterruptedException;
   }
 
-  public DeadConnections(Links links) {
+  DeadConnections(FaultyLinks links, LinkOverlap overlap) {
     this.links = links;
+    this.overlap = overlap;
   }
 
-  @Override
-  public Set<ActionKind> kinds() {
-    return KINDS;
-  }
-
-  @Override
-  public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+  Evidence inject(FaultAction action) throws IOException, InterruptedException {
     long millis = action.figure(FaultAction.WAIT_MILLIS, PATIENCE_MILLIS);
     Victim victim = links.sever(action, Deadline.in(Duration.ofMillis(millis))).orElse(null);
     if (victim == null) {
@@ -78,7 +63,7 @@ public final class DeadConnections implements FaultFamily {
     victims.put(action.id(), victim);
     Link link = victim.link();
     String loss = victim.loss();
-    boolean others = links.pass(both(link));
+    boolean others = passes(link);
     return new Evidence(
         others,
         "a connection between %s and %s has died silently, and lost %s; Assay's test messages %s"
@@ -90,12 +75,14 @@ public final class DeadConnections implements FaultFamily {
             victim.isAcknowledged()));
   }
 
-  private static List<Link> both(Link link) {
-    return List.of(link, new Link(link.to(), link.from()));
+  /** Whether test messages pass in both directions, as far as other faults let them. */
+  private boolean passes(Link link) throws IOException, InterruptedException {
+    List<Link> both = List.of(link, new Link(link.to(), link.from()));
+    return links.probe(overlap.healthy(both), 0, LinkOverlap.HEALTHY_LIMIT).stream()
+        .allMatch(probe -> probe.arrived() || !overlap.healthy(both).contains(probe.link()));
   }
 
-  @Override
-  public Evidence heal(FaultAction action) throws IOException, InterruptedException {
+  Evidence heal(FaultAction action) throws IOException, InterruptedException {
     Victim victim = victims.remove(action.id());
     if (victim == null) {
       return new Evidence(true, "no connection had died", Map.of());
@@ -115,7 +102,7 @@ public final class DeadConnections implements FaultFamily {
                     victim.openAt().isEmpty()
                         ? "is now reset"
                         : "its packets pass again, since the kernel cannot destroy sockets");
-    boolean passes = links.pass(both(victim.link()));
+    boolean passes = passes(victim.link());
     return new Evidence(
         passes,
         "%s; Assay's test messages %s".formatted(fate, passes ? "pass" : "do not pass"),

@@ -122,9 +122,9 @@ public abstract class LinkHolds implements Traffic {
   }
 
   /** Starts to observe first, if necessary. */
-  public final Evidence inject(FaultAction action) throws IOException, InterruptedException {
+  public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     List<Link> links = action.links();
-    String error = links.isEmpty() ? "the fault names no link" : turn(true);
+    String error = turn(true);
     if (!error.isEmpty()) {
       return Evidence.skipped(error);
     }
@@ -161,27 +161,9 @@ public abstract class LinkHolds implements Traffic {
     Map<Link, Position> seen = await(hold, links, Position.ARRIVED, LIMIT);
     int arrived = Collections.frequency(seen.values(), Position.ARRIVED);
     String proof =
-        "%d of %d test messages on the links (%s) arrived%s; %s"
-            .formatted(
-                arrived,
-                seen.size(),
-                EvidenceText.links(links),
-                untested(links, seen),
-                describe(outcome));
-    return new Evidence(
-        arrived == seen.size(),
-        proof,
-        Map.of(
-            "held",
-            outcome.held(),
-            "delivered",
-            outcome.delivered(),
-            "dropped",
-            outcome.dropped(),
-            "shuffled",
-            outcome.shuffled(),
-            "duplicated",
-            outcome.duplicated()));
+        "%d of %d test messages on the links (%s) arrived%s"
+            .formatted(arrived, seen.size(), EvidenceText.links(links), untested(links, seen));
+    return new Evidence(arrived == seen.size(), proof, Map.of()).and(evidence(outcome));
   }
 
   /** Those of the links on which a test message does not arrive, although no hold stops it. */
@@ -192,12 +174,21 @@ public abstract class LinkHolds implements Traffic {
     return links.stream().filter(link -> seen.get(link) == Position.UNSEEN).toList();
   }
 
-  private static String describe(Hold.Outcome outcome) {
-    return "%d messages of the servers were held, and %d are now released"
-            .formatted(outcome.held(), outcome.delivered())
-        + count("packets dropped over the limit", outcome.dropped())
-        + count("datagrams shuffled", outcome.shuffled())
-        + count("datagrams duplicated", outcome.duplicated());
+  /** What the end of a hold adds to the evidence of its heal. */
+  public static Evidence evidence(Hold.Outcome outcome) {
+    return new Evidence(
+        true,
+        "%d messages of the servers were held, and %d are now released"
+                .formatted(outcome.held(), outcome.delivered())
+            + count("packets dropped over the limit", outcome.dropped())
+            + count("datagrams shuffled", outcome.shuffled())
+            + count("datagrams duplicated", outcome.duplicated()),
+        Map.of(
+            "held", outcome.held(),
+            "delivered", outcome.delivered(),
+            "dropped", outcome.dropped(),
+            "shuffled", outcome.shuffled(),
+            "duplicated", outcome.duplicated()));
   }
 
   private static String untested(List<Link> links, Map<Link, Position> seen) {

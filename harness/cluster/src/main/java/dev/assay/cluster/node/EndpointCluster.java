@@ -6,6 +6,7 @@ import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.command.CommandFaults;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.ProxyLinks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
@@ -69,7 +70,7 @@ public final class EndpointCluster extends RealCluster {
     this.run = run;
     this.commands = commands;
     this.left = left;
-    dispatcher.add(List.of(new LinkFaults(proxy), commands));
+    dispatcher.add(List.of(new LinkFaults(new ProxyLinks(proxy)), commands));
     offer(system.actions(), this::member);
   }
 

@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Dead connections in the packet filter. Rules first count the data of each connection whose two
  * ends belong to nodes, and then drop all packets of one that has carried some.
  */
-record DeadPacketConnections(NodeNetworks network) implements DeadConnections.Links {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
-
+record DeadPacketConnections(NodeNetworks network) {
   /** Each reading of the counters starts a program. */
   private static final Duration STEP = Duration.ofMillis(50);
 
@@ -68,8 +66,7 @@ record DeadPacketConnections(NodeNetworks network) implements DeadConnections.Li
     }
   }
 
-  @Override
-  public Optional<DeadConnections.Victim> sever(FaultAction action, Deadline deadline)
+  Optional<DeadConnections.Victim> sever(FaultAction action, Deadline deadline)
       throws IOException, InterruptedException {
     Severed severed = null;
     try {
@@ -157,10 +154,5 @@ record DeadPacketConnections(NodeNetworks network) implements DeadConnections.Li
     if (pid != null) {
       network.stack(end.link().to()).destroySocket(pid, sender(end.link()), end.ports());
     }
-  }
-
-  @Override
-  public boolean pass(List<Link> links) throws IOException, InterruptedException {
-    return network.look(network.sound(links), LIMIT, 0).stream().allMatch(LinkProbe::arrived);
   }
 }

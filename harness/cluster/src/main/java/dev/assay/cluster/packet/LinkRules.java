@@ -6,14 +6,13 @@ import static dev.assay.core.fault.ActionKind.DELAY;
 import static dev.assay.core.fault.ActionKind.LOSS;
 import static dev.assay.core.fault.ActionKind.RESET;
 
+import dev.assay.cluster.fault.ActiveLinkFaults;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.packet.PacketRule.Kind;
 import dev.assay.cluster.proxy.LinkDelay;
-import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,9 +23,9 @@ import java.util.stream.Stream;
  * removes only its own rules. Not thread-safe.
  */
 final class LinkRules {
-  private final Map<Integer, FaultAction> byFault = new TreeMap<>();
   private final Map<String, String> addresses;
   private final Map<Integer, Selection> selections = new TreeMap<>();
+  private ActiveLinkFaults active = ActiveLinkFaults.NONE;
   private boolean observed;
 
   private record Selection(Kind kind, List<Flow> flows) {}
@@ -36,7 +35,7 @@ final class LinkRules {
   }
 
   void begin(FaultAction action) {
-    byFault.put(action.id(), action);
+    active = active.with(action);
   }
 
   /** Replaces a fault's rules for single connections. */
@@ -58,35 +57,11 @@ final class LinkRules {
   }
 
   void heal(int fault) {
-    byFault.remove(fault);
+    active = active.without(fault);
   }
 
-  private Stream<FaultAction> faults(Link link, ActionKind... kinds) {
-    return byFault.values().stream()
-        .filter(fault -> List.of(kinds).contains(fault.kind()) && fault.links().contains(link));
-  }
-
-  private boolean has(Link link, ActionKind... kinds) {
-    return faults(link, kinds).findAny().isPresent();
-  }
-
-  boolean cut(Link link) {
-    return has(link, CUT);
-  }
-
-  /** Those of the links that are not cut, lossy, delayed or throttled. */
-  List<Link> sound(Collection<Link> links) {
-    return links.stream().filter(link -> !has(link, CUT, LOSS, DELAY, BANDWIDTH)).toList();
-  }
-
-  /** All other links between nodes that are {@link #sound}. */
-  List<Link> soundBeside(Collection<Link> but) {
-    List<Link> all = new ArrayList<>();
-    for (String from : addresses.keySet()) {
-      addresses.keySet().forEach(to -> all.add(new Link(from, to)));
-    }
-    all.removeIf(link -> link.from().equals(link.to()) || but.contains(link));
-    return sound(all);
+  ActiveLinkFaults active() {
+    return active;
   }
 
   /** The queue number for packets from a node; the same in every namespace. */
@@ -106,8 +81,8 @@ final class LinkRules {
   NetworkStack.Shape shape(Link link) {
     Map<Integer, LinkDelay> delays = new TreeMap<>();
     Map<Integer, Long> rates = new TreeMap<>();
-    faults(link, DELAY).forEach(fault -> delays.put(fault.id(), LinkFaults.delayOf(fault)));
-    faults(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkFaults.rate(fault)));
+    active.on(link, DELAY).forEach(fault -> delays.put(fault.id(), LinkFaults.delayOf(fault)));
+    active.on(link, BANDWIDTH).forEach(fault -> rates.put(fault.id(), LinkFaults.rate(fault)));
     return new NetworkStack.Shape(delays, rates);
   }
 
@@ -124,20 +99,21 @@ final class LinkRules {
       if (gated) {
         rules.add(new PacketRule(Kind.QUEUE_TESTS, address, queue(from)));
       }
-      if (has(link, RESET)) {
+      if (active.has(link, RESET)) {
         rules.add(new PacketRule(Kind.RESET, address, 0));
       }
-      if (cut(link)) {
-        boolean both = cut(new Link(node, from));
+      if (active.has(link, CUT)) {
+        boolean both = active.has(new Link(node, from), CUT);
         rules.add(new PacketRule(both ? Kind.DROP_ALL : Kind.DROP_DATA, address, 0));
       }
-      faults(link, LOSS)
+      active
+          .on(link, LOSS)
           .map(LinkFaults::percent)
           .forEach(percent -> rules.add(new PacketRule(Kind.LOSE, address, percent)));
       if (gated) {
         rules.add(new PacketRule(Kind.PASS_LOOPBACK, address, 0));
       }
-      if (gated || has(link, DELAY, BANDWIDTH)) {
+      if (gated || active.has(link, DELAY) || active.has(link, BANDWIDTH)) {
         rules.add(new PacketRule(Kind.QUEUE, address, queue(from)));
       }
     });

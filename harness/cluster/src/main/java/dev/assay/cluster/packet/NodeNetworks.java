@@ -2,7 +2,7 @@ package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
-import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
+import dev.assay.cluster.fault.ActiveLinkFaults;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Arguments;
@@ -112,19 +112,16 @@ public final class NodeNetworks implements AutoCloseable {
             || local.shaper().filter(shaper -> shaper.pid() == pid).isPresent());
   }
 
-  /** Those of the links that are not cut. */
-  synchronized List<Link> open(Collection<Link> links) {
-    return links.stream().filter(link -> !rules.cut(link)).toList();
+  synchronized ActiveLinkFaults active() {
+    return rules.active();
   }
 
-  /** The healthy links other than these. */
-  synchronized List<Link> openBeside(Collection<Link> links) {
-    return rules.soundBeside(links);
-  }
-
-  /** Those of the links that are not cut, lossy, delayed or throttled. */
-  synchronized List<Link> sound(Collection<Link> links) {
-    return rules.sound(links);
+  /** All links between nodes. */
+  List<Link> links() {
+    return stacks.keySet().stream()
+        .flatMap(from -> stacks.keySet().stream().map(to -> new Link(from, to)))
+        .filter(link -> !link.from().equals(link.to()))
+        .toList();
   }
 
   /** The number of packets queued on these links since they were delayed or throttled. */
@@ -238,23 +235,12 @@ public final class NodeNetworks implements AutoCloseable {
     return links.stream().anyMatch(l -> running.contains(l.from()) && running.contains(l.to()));
   }
 
-  /** Probes concurrently, with {@code bytes} of padding, each link whose ends both run. */
-  List<LinkProbe> look(Collection<Link> links, Duration limit, int bytes)
-      throws IOException, InterruptedException {
-    return each(links, (link, from, to) -> LinkProbe.of(link, from, to, limit, bytes));
-  }
-
-  /** Sends datagrams concurrently over each link whose ends both run. */
-  List<DatagramLossProbe> fire(Collection<Link> links) throws IOException, InterruptedException {
-    return each(links, DatagramLossProbe::of);
-  }
-
-  private interface Look<T> {
+  interface Look<T> {
     T at(Link link, LinkEnd from, LinkEnd to) throws IOException, InterruptedException;
   }
 
-  private <T> List<T> each(Collection<Link> links, Look<T> look)
-      throws IOException, InterruptedException {
+  /** Probes concurrently each link whose ends both run. */
+  <T> List<T> each(Collection<Link> links, Look<T> look) throws IOException, InterruptedException {
     Map<String, Long> lives = lives();
     Collection<T> seen = new ConcurrentLinkedQueue<>();
     Parallel.each(

@@ -97,11 +97,7 @@ final class NodeTraffic {
   Evidence requireUsed(Evidence probes, List<Link> cut) {
     Predicate<Link> seen = seenAtGate;
     if (seen != null) {
-      Set<String> names = network.addresses().keySet();
-      names.stream()
-          .flatMap(from -> names.stream().map(to -> new Link(from, to)))
-          .filter(seen)
-          .forEach(used::add);
+      network.links().stream().filter(seen).forEach(used::add);
     }
     return LinkUse.requireUsed(probes, cut, used, used::contains);
   }

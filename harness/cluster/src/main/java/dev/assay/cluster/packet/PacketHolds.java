@@ -6,6 +6,7 @@ import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.LinkHolds;
 import dev.assay.cluster.proxy.Hold;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
@@ -32,7 +33,6 @@ final class PacketHolds extends LinkHolds {
   private final Map<String, String> addresses;
   private final Map<String, GateMeter> meters = new TreeMap<>();
   private final List<RemoteMeter> remote = new ArrayList<>();
-  private final List<Link> all = new ArrayList<>();
 
   PacketHolds(NodeNetworks network, NodeTraffic traffic) {
     this.network = network;
@@ -46,9 +46,7 @@ final class PacketHolds extends LinkHolds {
         remote.add(new RemoteMeter(own));
         meters.put(name, remote.getLast());
       }
-      addresses.keySet().forEach(to -> all.add(new Link(name, to)));
     }
-    all.removeIf(link -> link.from().equals(link.to()));
   }
 
   @Override
@@ -62,7 +60,7 @@ final class PacketHolds extends LinkHolds {
       network.observe(true);
       remote.forEach(RemoteMeter::follow);
       // Between hosts, a firewall may drop the test messages.
-      List<Link> blocked = remote.isEmpty() ? List.of() : blocked(all);
+      List<Link> blocked = remote.isEmpty() ? List.of() : blocked(network.links());
       if (!blocked.isEmpty()) {
         throw new IOException(
             "test messages to UDP port %d do not arrive on the links (%s): open it in the firewall"
@@ -90,10 +88,14 @@ final class PacketHolds extends LinkHolds {
   }
 
   /** The fault {@code datagrams} is proven once a datagram of the servers is among those kept. */
-  Evidence keepDatagrams(FaultAction action) throws IOException, InterruptedException {
+  @Override
+  public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+    if (action.kind() != ActionKind.DATAGRAMS) {
+      return super.inject(action);
+    }
     LongSupplier kept = () -> action.links().stream().mapToLong(it -> count(it).datagrams()).sum();
     long before = kept.getAsLong();
-    Evidence probes = inject(action);
+    Evidence probes = super.inject(action);
     if (!probes.proven()) {
       return probes;
     }

@@ -26,8 +26,6 @@ final class PacketLine {
   /** The most packets that one connection may queue on a throttled link. */
   static final int MOST_OF_A_FLOW = 32;
 
-  private static final int BURSTS_PER_SECOND = 100;
-
   private final Map<Integer, Late> delays = new TreeMap<>();
   private final Map<Integer, TokenBucket> buckets = new TreeMap<>();
   private final Queue<Held> late = new ArrayDeque<>();
@@ -74,12 +72,8 @@ final class PacketLine {
   void rates(Map<Integer, Long> now, long nowNanos) {
     buckets.keySet().retainAll(now.keySet());
     now.forEach((fault, rate) ->
-        buckets.computeIfAbsent(fault, _ -> new TokenBucket(rate, burst(rate), nowNanos)));
-  }
-
-  /** The burst size in bytes. */
-  static long burst(long bytesPerSecond) {
-    return Math.max(1, bytesPerSecond / BURSTS_PER_SECOND);
+        buckets.computeIfAbsent(
+            fault, _ -> new TokenBucket(rate, TokenBucket.burst(rate), nowNanos)));
   }
 
   /** Sets or removes the gate. */

@@ -242,7 +242,7 @@ final class BridgeWiring implements Wiring, PrivateNetworks {
             new Member(name, node.statusPlan().listenHost(), OptionalLong.of(holder(name)), node)));
     network = new NodeNetworks(members);
     network.applyAll();
-    return new NetworkFaults(network, new LinkFaults(proxy), LinkFaults.KINDS, true);
+    return new NetworkFaults(network, proxy, LinkFaults.KINDS, true);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.assay.cluster.process;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.ProxyLinks;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -41,7 +42,7 @@ record HostWiring(LinkProxy proxy, List<PlannedNode> nodes, Deadline.Condition m
 
   @Override
   public FaultFamily linkFaults(Map<String, NodeProcess> nodes, Consumer<String> status) {
-    return new LinkFaults(proxy);
+    return new LinkFaults(new ProxyLinks(proxy));
   }
 
   @Override

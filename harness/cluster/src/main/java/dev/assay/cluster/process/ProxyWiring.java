@@ -4,6 +4,7 @@ import dev.assay.cluster.Ports;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.ProxyBypass;
+import dev.assay.cluster.fault.ProxyLinks;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -58,7 +59,8 @@ record ProxyWiring(Ports ports, LinkProxy proxy, List<PlannedNode> nodes) implem
   public FaultFamily linkFaults(Map<String, NodeProcess> nodes, Consumer<String> status)
       throws IOException {
     List<Integer> targets = proxy.routes().stream().map(Route::target).toList();
-    return new LinkFaults(proxy, new ProxyBypass(() -> pids(nodes), targets, status));
+    return new LinkFaults(
+        new ProxyLinks(proxy, new ProxyBypass(() -> pids(nodes), targets, status)));
   }
 
   private static Map<String, List<Long>> pids(Map<String, NodeProcess> nodes) {

@@ -18,9 +18,6 @@ import java.util.concurrent.atomic.LongAdder;
  * when the last of them is healed.
  */
 public final class LinkGate {
-  /** A throttled link passes 10 ms worth of bytes at once. */
-  private static final int SLICES_PER_SECOND = 100;
-
   private final Set<Integer> cuts = new HashSet<>();
   private final Map<Integer, Late> delays = new TreeMap<>();
   private final Map<Integer, Lossy> losses = new TreeMap<>();
@@ -55,7 +52,7 @@ public final class LinkGate {
   }
 
   synchronized void narrow(int fault, long bytesPerSecond) {
-    int slice = slice(bytesPerSecond);
+    int slice = TokenBucket.burst(bytesPerSecond);
     TokenBucket bucket = new TokenBucket(bytesPerSecond, slice, MonotonicClock.nanos());
     narrows.put(fault, new Narrow(bucket, slice));
   }
@@ -71,11 +68,6 @@ public final class LinkGate {
     return !drops.isEmpty()
         && spared-- <= 0
         && drops.pollFirstEntry().getValue().complete(new LostReply(end, length));
-  }
-
-  /** The burst size, in bytes, of a link with this rate. */
-  public static int slice(long bytesPerSecond) {
-    return Math.clamp(bytesPerSecond / SLICES_PER_SECOND, 1, Integer.MAX_VALUE);
   }
 
   synchronized void heal(int fault) {

@@ -99,24 +99,6 @@ public final class Probe implements AutoCloseable {
     return OwnSocket.of(socket).isUnacknowledged();
   }
 
-  /** Whether this end has seen the connection close. */
-  public boolean ended() {
-    try {
-      socket.setSoTimeout(1);
-      byte[] echoes = new byte[1 << 10];
-      for (int i = 0; i < 64; i++) {
-        if (socket.getInputStream().read(echoes) < 0) {
-          return true;
-        }
-      }
-      return false;
-    } catch (SocketTimeoutException _) {
-      return false;
-    } catch (IOException _) {
-      return true;
-    }
-  }
-
   /** Whether both ends see a reset within the limit; {@link #send} must have succeeded before. */
   public boolean wasReset(Duration limit) throws InterruptedException {
     long deadlineNanos = MonotonicClock.nanos() + limit.toNanos();

@@ -25,7 +25,7 @@ public record Route(Link link, String port, String host, int target) {
   }
 
   /** The reverse link, which carries the replies. */
-  Link back() {
+  public Link back() {
     return new Link(link.to(), link.from());
   }
 }

@@ -24,6 +24,11 @@ public final class TokenBucket {
     this.emptyNanos = nowNanos - burstNanos;
   }
 
+  /** The burst size of a throttled link, which passes 10 ms worth of bytes at once. */
+  public static int burst(long bytesPerSecond) {
+    return Math.clamp(bytesPerSecond / 100, 1, Integer.MAX_VALUE);
+  }
+
   /** The transfer time of {@code bytes} at this rate. */
   public static long nanos(long bytes, long bytesPerSecond) {
     return Math.multiplyExact(bytes, SECOND) / bytesPerSecond;

@@ -95,8 +95,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
         new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
     ofNodes.removeAll(ActionKind.on(FaultKind.Track.NETWORK));
     this.network = new NodeNetworks(nodes);
-    NetworkFaults links =
-        new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS, true);
+    NetworkFaults links = new NetworkFaults(network, proxy(), LinkFaults.KINDS, true);
     dispatcher.add(List.of(new HostFaults(nodes, ofNodes), links));
   }
 

@@ -82,8 +82,7 @@ final class PacketHoldsIT extends HoldScenarios {
     joinB();
     network = closing(new NodeNetworks(nodes));
     network.applyAll();
-    return new NetworkFaults(
-        network, new LinkFaults(closing(LinkProxy.open(List.of()))), LinkFaults.KINDS, true);
+    return new NetworkFaults(network, closing(LinkProxy.open(List.of())), LinkFaults.KINDS, true);
   }
 
   private void joinB() throws Exception {

@@ -161,7 +161,8 @@ final class ProxyBypassIT {
   void aCutIsProvenOnlyIfItsLinksWereUsedAndNothingBypassesThem() throws Exception {
     List<Route> routes = List.of(new Route(USED, "peer", port), new Route(IDLE, "peer", port));
     try (LinkProxy proxy = LinkProxy.open(routes)) {
-      LinkFaults faults = new LinkFaults(proxy, detector(List.of(port), _ -> pause()));
+      LinkFaults faults =
+          new LinkFaults(new ProxyLinks(proxy, detector(List.of(port), _ -> pause())));
       start("n1", "serve", "tcp", port, "lasting");
       assertThat(unproven(faults, fault(0, ActionKind.CUT, USED)))
           .containsEntry(Events.IDLE, Events.IDLE_ALL);
@@ -184,7 +185,7 @@ final class ProxyBypassIT {
   @CsvSource({"DELAY", "LOSS", "BANDWIDTH"})
   void aWorseLinkThatTheSystemNeverUsedProvesNothing(ActionKind kind) throws Exception {
     try (LinkProxy proxy = LinkProxy.open(List.of(new Route(IDLE, "peer", port)))) {
-      assertThat(unproven(new LinkFaults(proxy), fault(0, kind, IDLE)))
+      assertThat(unproven(new LinkFaults(new ProxyLinks(proxy)), fault(0, kind, IDLE)))
           .containsEntry(Events.IDLE, Events.IDLE_ALL);
     }
   }
@@ -192,7 +193,8 @@ final class ProxyBypassIT {
   @Test
   void aBypassThatBeginsLaterMakesHoldsUnproven() throws Exception {
     try (LinkProxy proxy = LinkProxy.open(List.of(new Route(USED, "peer", port)))) {
-      LinkFaults faults = new LinkFaults(proxy, detector(List.of(port), _ -> pause()));
+      LinkFaults faults =
+          new LinkFaults(new ProxyLinks(proxy, detector(List.of(port), _ -> pause())));
       FaultAction hold = HoldScenarios.action(1, false, USED);
       start("n1", "serve", "tcp", port, "lasting");
       assertThat(unproven(faults, hold)).doesNotContainKey(Events.BYPASS);

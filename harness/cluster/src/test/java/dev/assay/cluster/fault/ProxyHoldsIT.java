@@ -21,7 +21,7 @@ final class ProxyHoldsIT extends HoldScenarios {
     int port = listener.getLocalPort();
     LinkProxy proxy = closing(LinkProxy.open(List.of(new Route(AB, "peer", port))));
     entrance = proxy.port(AB, "peer");
-    return new LinkFaults(proxy, new ProxyBypass(Map::of, List.of(port), _ -> {}));
+    return new LinkFaults(new ProxyLinks(proxy, new ProxyBypass(Map::of, List.of(port), _ -> {})));
   }
 
   @Override

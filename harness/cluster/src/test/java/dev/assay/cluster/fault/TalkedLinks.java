@@ -45,7 +45,7 @@ final class TalkedLinks implements AutoCloseable {
   }
 
   LinkFaults faults() {
-    return new LinkFaults(proxy);
+    return new LinkFaults(new ProxyLinks(proxy));
   }
 
   /** The first one is that which is talked over. */

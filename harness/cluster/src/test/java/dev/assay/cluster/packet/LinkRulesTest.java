@@ -90,7 +90,7 @@ final class LinkRulesTest {
     rules.heal(1);
     rules.heal(2);
     assertThat(rules.of("n2")).isEmpty();
-    assertThat(rules.sound(List.of(LINK))).containsExactly(LINK);
+    assertThat(rules.active().all()).isEmpty();
   }
 
   @Test

@@ -73,13 +73,6 @@ final class PacketRulesTest {
   }
 
   @Test
-  void uncutLinksServeAsControls() {
-    cut(0, new Link("n1", "n2"), new Link("n2", "n1"));
-    assertThat(cuts.soundBeside(List.of(new Link("n1", "n3"))))
-        .containsExactly(new Link("n2", "n3"), new Link("n3", "n1"), new Link("n3", "n2"));
-  }
-
-  @Test
   void theChainIsHookedInOnceAndFilledAnewEachTime() {
     assertThat(PacketRules.text(List.of("-s 10.0.0.2 -j DROP"), true))
         .isEqualTo(

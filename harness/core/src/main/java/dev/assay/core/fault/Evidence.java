@@ -2,6 +2,7 @@ package dev.assay.core.fault;
 
 import dev.assay.checker.history.Events;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -63,6 +64,11 @@ public record Evidence(boolean proven, String proof, Map<String, Object> details
         !parts.isEmpty() && parts.stream().allMatch(Evidence::proven),
         String.join(separator, parts.stream().map(Evidence::proof).toList()),
         details);
+  }
+
+  /** Proven if both are. */
+  public Evidence and(Evidence other) {
+    return all(List.of(this, other), "; ");
   }
 
   /** A copy with one more detail. */

@@ -7,8 +7,8 @@ import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.cluster.disk.NodeDisks;
-import dev.assay.cluster.fault.DeadConnections;
 import dev.assay.cluster.fault.FaultyNode.Life;
+import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Signal;
@@ -125,9 +125,9 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     dispatcher.add(
         nodeFaults(
             processes, new NodeDevices(disks, NodeClocks.none(), Map.of()), Optional.empty()));
-    dispatcher.add(List.of(new WireFaults(kernel), new GuestClockFaults(nodes, processes)));
+    dispatcher.add(
+        List.of(new LinkFaults(new WireLinks(kernel)), new GuestClockFaults(nodes, processes)));
     dispatcher.add(List.of(new ThreadFaults(name -> node(name).guest)));
-    dispatcher.add(List.of(new DeadConnections(new DeadWires(kernel.network))));
     dispatcher.add(List.of(new LateRequests(kernel.network, this::isOfStatus), sites));
   }
 
@@ -184,10 +184,9 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     Set<ActionKind> damage = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
     String noTime = "computation takes no virtual time; use --cluster namespace";
     return ofNodes("", noTime)
-        .and(Capabilities.of(WireFaults.KINDS, ""))
+        .and(Capabilities.of(WireLinks.KINDS, ""))
         .and(Capabilities.of(GuestClockFaults.KINDS, ""))
         .and(Capabilities.of(ThreadFaults.KINDS, ""))
-        .and(Capabilities.of(DeadConnections.KINDS, ""))
         .and(Capabilities.of(LateRequests.KINDS, ""))
         .and(Capabilities.of(ClientSites.KINDS, ""))
         .without(

@@ -1,5 +1,6 @@
 package dev.assay.virtual.net;
 
+import dev.assay.cluster.proxy.Hold;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
@@ -67,9 +68,6 @@ public final class Wire {
     }
   }
 
-  /** What the end of a fault has released. */
-  public record Released(long messages, long shuffled, long duplicated, long dropped) {}
-
   Wire(Network network, Link link, Seed seed) {
     this.network = network;
     this.link = link;
@@ -117,10 +115,10 @@ public final class Wire {
     troubles.put(fault, new Active(trouble));
   }
 
-  public Released end(int fault) {
+  public Hold.Outcome end(int fault) {
     Active ended = troubles.remove(fault);
     if (ended == null) {
-      return new Released(0, 0, 0, 0);
+      return Hold.Outcome.NONE;
     }
     boolean shuffles = ended.trouble instanceof LinkTrouble.Overtake;
     if (shuffles) {
@@ -135,7 +133,8 @@ public final class Wire {
     }
     stalled.clear();
     busyUntil = ended.trouble instanceof LinkTrouble.Bandwidth ? 0 : busyUntil;
-    return new Released(messages, shuffles ? datagrams : 0, ended.duplicated, ended.dropped);
+    return new Hold.Outcome(
+        messages, messages, ended.dropped, shuffles ? datagrams : 0, ended.duplicated);
   }
 
   /** Resets its connections, and returns their number. */

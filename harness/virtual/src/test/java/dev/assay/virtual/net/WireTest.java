@@ -80,7 +80,7 @@ class WireTest {
     wire.begin(1, new LinkTrouble.Hold());
     wire.begin(2, new LinkTrouble.Hold());
     sendDatagrams(3);
-    assertThat(wire.end(1).messages()).isEqualTo(3);
+    assertThat(wire.end(1).held()).isEqualTo(3);
     assertThat(datagrams()).isEmpty();
     var _ = wire.end(2);
     assertThat(datagrams()).containsExactly((byte) 0, (byte) 1, (byte) 2);

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Faults of links: {@code cut}, {@code delay}, {@code loss}, {@code reset}. */
-final class LinkFaults extends WorldFaults {
+final class SimLinkFaults extends WorldFaults {
   static final List<ActionKind> KINDS =
       List.of(ActionKind.CUT, ActionKind.DELAY, ActionKind.LOSS, ActionKind.RESET);
   private final Network network;
@@ -20,7 +20,7 @@ final class LinkFaults extends WorldFaults {
 
   private record Lost(long connections, long datagrams) {}
 
-  LinkFaults(Ensemble ensemble) {
+  SimLinkFaults(Ensemble ensemble) {
     super(ensemble);
     this.network = ensemble.network();
   }
