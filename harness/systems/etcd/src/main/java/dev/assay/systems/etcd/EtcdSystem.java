@@ -29,7 +29,6 @@ import dev.assay.core.system.SystemProvider;
 import dev.assay.plugin.clients.OperationClients;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -360,59 +359,6 @@ public final class EtcdSystem
               ? Client.builder().endpoints("http://" + address.apply(node))
               : members.client(node, address.apply(node)));
     };
-  }
-
-  /** Reads a member's status from the JSON gateway of its maintenance service. */
-  static final class MemberStatus {
-    private static final Duration LIMIT = Duration.ofSeconds(1);
-
-    /**
-     * The term in a status is that of the last applied entry. A new leader reports its
-     * predecessor's term until it has applied an entry of its own, and a restarted member counts up
-     * from its snapshot, so nothing holds for leaders or across restarts.
-     */
-    static final ClaimedInvariants INVARIANTS =
-        new ClaimedInvariants(
-            "", "", List.of("term", "commit", "applied"), List.of(), Map.of(), "applied", true);
-
-    private MemberStatus() {}
-
-    static NodeStatus ask(String url) {
-      try {
-        return of(Members.send(url, "maintenance/status", "{}", LIMIT).body());
-      } catch (IOException e) {
-        return new NodeStatus(false, "", -1, ErrorText.of(e));
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return new NodeStatus(false, "", -1, "interrupted");
-      }
-    }
-
-    /** The term is the epoch. A deposed leader may still report that it leads. */
-    static NodeStatus of(String json) {
-      String member = number(json, "member_id");
-      String leader = number(json, "leader");
-      String term = number(json, "raftTerm");
-      if (member.isEmpty() || term.isEmpty()) {
-        return new NodeStatus(false, "", -1, json);
-      }
-      String mode =
-          leader.isEmpty() || leader.equals("0")
-              ? "looking"
-              : leader.equals(member)
-                  ? "leader"
-                  : json.contains("\"isLearner\":true") ? "observer" : "follower";
-      Map<String, String> state = new LinkedHashMap<>(Map.of("term", term));
-      state.put("commit", number(json, "raftIndex"));
-      state.put("applied", number(json, "raftAppliedIndex"));
-      state.values().removeIf(String::isEmpty);
-      return new NodeStatus(true, mode, Long.parseLong(term), json, state);
-    }
-
-    private static String number(String json, String field) {
-      Matcher found = Pattern.compile("\"" + field + "\":\"?(\\d{1,20})\\b").matcher(json);
-      return found.find() ? found.group(1) : "";
-    }
   }
 
   /** The etcd versions whose reads may be stale after a leader pause (etcd issue 20418). */

@@ -4,23 +4,33 @@ import dev.assay.core.machine.Machine;
 import dev.assay.core.machine.Sockets;
 import dev.assay.core.run.ErrorText;
 import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -29,26 +39,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls etcd's gRPC services over one plain HTTP/2 connection of a virtual {@link Machine}, whose
  * threads never run at once. A call sends one message, a stream any number, and both may receive
- * several.
+ * several. Netty speaks the protocol on an embedded channel, which has no thread and no socket.
  */
 final class GrpcChannel {
-  private static final int DATA = 0;
-  private static final int HEADERS = 1;
-  private static final int RESET = 3;
-  private static final int SETTINGS = 4;
-  private static final int PING = 6;
-  private static final int WINDOW = 8;
-  private static final int CONTINUATION = 9;
+  /** A flag and a length precede each message. */
+  private static final int PREFIX_BYTES = 5;
 
-  /** END_STREAM, or on the connection, ACK. */
-  private static final int END = 1;
-
-  private static final int END_HEADERS = 4;
-  private static final int CANCEL = 8;
-  private static final short INITIAL_WINDOW = 4;
-  private static final int SETTING_BYTES = 6;
-  private static final int USUAL_WINDOW_BYTES = 65_535;
-  private static final int FRAME_BYTES = 16 << 10;
+  private static final int READ_BYTES = 16 << 10;
   private static final int WINDOW_BYTES = 1 << 30;
   private static final int LONGEST_MESSAGE = 16 << 20;
   private static final int CONNECT_MILLIS = 2_500;
@@ -56,23 +53,27 @@ final class GrpcChannel {
   /** A refused connection is reported after this time, as the library would keep trying. */
   private static final Duration PAUSE = Duration.ofMillis(100);
 
+  private static final Status RESET =
+      Status.UNAVAILABLE.withDescription("the member reset the call");
+
   private final Machine machine = Machine.current();
   private final String address;
-  private final int receiveWindow;
   private final Map<Integer, Pending> calls = new TreeMap<>();
-  private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(false);
-  private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
-  private final ByteArrayOutputStream headers = new ByteArrayOutputStream();
+  private final EmbeddedChannel channel = new EmbeddedChannel();
+  private final Http2ConnectionHandler http;
+  private final ChannelHandlerContext context;
+
+  /** What Netty has decoded. Callbacks may wait or make calls, so none runs inside Netty. */
+  private final Queue<Event> events = new ArrayDeque<>();
+
   private final Machine.Task reader;
   private @Nullable OutputStream out;
   private @Nullable Status broken;
   private int lastStream = -1;
-  private int received;
 
-  /** How many bytes it may send now on the connection, and at first for each call. */
-  private long connectionWindow = USUAL_WINDOW_BYTES;
-
-  private long callWindow = USUAL_WINDOW_BYTES;
+  private interface Event {
+    void deliver() throws IOException;
+  }
 
   interface Receiver {
     void take(byte[] message) throws IOException;
@@ -86,36 +87,9 @@ final class GrpcChannel {
     void read();
   }
 
-  private static final class Pending {
-    final Receiver messages;
-    final Consumer<Status> end;
-    final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ByteBuffer request = ByteBuffer.allocate(0);
-
-    /** For a stream: whether its messages have been read. Null for a call. */
-    @Nullable BooleanSupplier drained;
-
-    /** The member's window updates, less the bytes sent. */
-    long granted;
-
-    /** The bytes received since the last window update. */
-    int owed;
-
-    Pending(Receiver messages, Consumer<Status> end) {
-      this.messages = messages;
-      this.end = end;
-    }
-
-    void queue(byte[] message) {
-      request =
-          ByteBuffer.allocate(request.remaining() + 5 + message.length)
-              .put(request)
-              .put((byte) 0)
-              .putInt(message.length)
-              .put(message)
-              .flip();
-    }
-  }
+  /** {@code drained} is whether the messages so far have been read. */
+  private record Pending(
+      Receiver messages, Consumer<Status> end, BooleanSupplier drained, ByteBuf bytes) {}
 
   /** Connects in the background. */
   GrpcChannel(String address) {
@@ -125,25 +99,32 @@ final class GrpcChannel {
   /** {@code receiveWindow} is how many bytes each call receives ahead of its reader. */
   GrpcChannel(String address, int receiveWindow) {
     this.address = address;
-    this.receiveWindow = receiveWindow;
-    unsent.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-    frame(
-        SETTINGS,
-        0,
-        0,
-        ByteBuffer.allocate(SETTING_BYTES).putShort(INITIAL_WINDOW).putInt(receiveWindow).array());
-    frame(WINDOW, 0, 0, ByteBuffer.allocate(4).putInt(WINDOW_BYTES).array());
+    Frames frames = new Frames();
+    http =
+        new Http2ConnectionHandlerBuilder()
+            .server(false)
+            .initialSettings(new Http2Settings().initialWindowSize(receiveWindow))
+            .frameListener(frames)
+            .build();
+    http.connection().addListener(frames);
+    channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
+    context = channel.pipeline().addLast(http).context(http);
+    try {
+      Http2Stream all = http.connection().connectionStream();
+      http.decoder().flowController().incrementWindowSize(all, WINDOW_BYTES);
+    } catch (Http2Exception e) {
+      throw new IllegalStateException(e);
+    }
     reader = machine.start(this::read);
   }
 
   /** {@code end} gets the call's status, whatever it is. Returns what cancels the call. */
   Runnable call(String method, byte[] request, Receiver messages, Consumer<Status> end) {
-    Pending call = new Pending(messages, end);
-    call.queue(request);
-    int stream = start(method, call);
+    int stream = start(method, new Pending(messages, end, () -> true, Unpooled.buffer()));
+    send(stream, request, true);
     return () -> {
       if (calls.remove(stream) != null) {
-        frame(RESET, 0, stream, ByteBuffer.allocate(4).putInt(CANCEL).array());
+        var _ = http.resetStream(context, stream, Http2Error.CANCEL.code(), context.newPromise());
         flush();
       }
     };
@@ -151,29 +132,20 @@ final class GrpcChannel {
 
   /** The member gets no more room for messages until those that it has sent are {@code drained}. */
   Stream stream(String method, Receiver messages, Consumer<Status> end, BooleanSupplier drained) {
-    Pending call = new Pending(messages, end);
-    call.drained = drained;
-    int stream = start(method, call);
+    int stream = start(method, new Pending(messages, end, drained, Unpooled.buffer()));
+    flush();
     return new Stream() {
       @Override
       public void send(byte[] message) {
-        call.queue(message);
-        flush();
+        GrpcChannel.this.send(stream, message, false);
       }
 
       @Override
       public void read() {
-        makeRoom(stream, call);
+        makeRoom(stream);
         flush();
       }
     };
-  }
-
-  private void makeRoom(int stream, Pending call) {
-    if (call.owed > receiveWindow / 2 && (call.drained == null || call.drained.getAsBoolean())) {
-      frame(WINDOW, 0, stream, ByteBuffer.allocate(4).putInt(call.owed).array());
-      call.owed = 0;
-    }
   }
 
   private int start(String method, Pending call) {
@@ -184,55 +156,57 @@ final class GrpcChannel {
       return stream;
     }
     calls.put(stream, call);
-    // POST and http from the static table; then :path, :authority and content-type with values.
-    String block =
-        "\203\206\4"
-            + sized(method.startsWith("/") ? method : "/etcdserverpb." + method)
-            + "\1"
-            + sized(address)
-            + "\17\20"
-            + sized("application/grpc");
-    frame(HEADERS, END_HEADERS, stream, block.getBytes(StandardCharsets.ISO_8859_1));
-    flush();
+    Http2Headers headers =
+        new DefaultHttp2Headers()
+            .method("POST")
+            .scheme("http")
+            .path(method.startsWith("/") ? method : "/etcdserverpb." + method)
+            .authority(address)
+            .set("content-type", "application/grpc");
+    Throwable refusal =
+        http.encoder()
+            .writeHeaders(context, stream, headers, 0, false, context.newPromise())
+            .cause();
+    if (refusal != null) {
+      end(stream, Status.UNAVAILABLE.withDescription(ErrorText.of(refusal)));
+    }
     return stream;
   }
 
-  private static String sized(String text) {
-    return (char) text.length() + text;
+  private void send(int stream, byte[] message, boolean last) {
+    if (calls.containsKey(stream)) {
+      ByteBuf data = Unpooled.buffer().writeByte(0).writeInt(message.length).writeBytes(message);
+      var _ = http.encoder().writeData(context, stream, data, 0, last, context.newPromise());
+      flush();
+    }
   }
 
-  private void frame(int type, int flags, int stream, byte[] payload) {
-    unsent.writeBytes(
-        ByteBuffer.allocate(9)
-            .putInt(payload.length << 8 | type)
-            .put((byte) flags)
-            .putInt(stream)
-            .array());
-    unsent.writeBytes(payload);
-  }
-
-  /** Queues as much of a request as the member's windows allow. */
-  private void sendData(int stream, Pending call) {
-    while (true) {
-      long room = Math.min(connectionWindow, callWindow + call.granted);
-      byte[] part = new byte[Math.clamp(room, 0, Math.min(FRAME_BYTES, call.request.remaining()))];
-      if (part.length == 0) {
-        return;
+  private void makeRoom(int stream) {
+    Pending call = calls.get(stream);
+    Http2Stream open = http.connection().stream(stream);
+    if (call != null && open != null && call.drained.getAsBoolean()) {
+      var control = http.decoder().flowController();
+      try {
+        control.consumeBytes(open, control.unconsumedBytes(open));
+      } catch (Http2Exception e) {
+        fail(e);
       }
-      connectionWindow -= part.length;
-      call.granted -= part.length;
-      boolean more = call.request.get(part).hasRemaining() || call.drained != null;
-      frame(DATA, more ? 0 : END, stream, part);
     }
   }
 
   private void flush() {
-    calls.forEach(this::sendData);
+    if (out == null) {
+      return;
+    }
+    var _ = channel.flush();
+    var bytes = new ByteArrayOutputStream();
+    while (channel.readOutbound() instanceof ByteBuf part) {
+      bytes.writeBytes(ByteBufUtil.getBytes(part));
+      part.release();
+    }
     try {
-      if (out != null && unsent.size() > 0) {
-        byte[] bytes = unsent.toByteArray();
-        unsent.reset();
-        out.write(bytes);
+      if (bytes.size() > 0) {
+        bytes.writeTo(out);
       }
     } catch (IOException e) {
       fail(e);
@@ -243,15 +217,20 @@ final class GrpcChannel {
     try (Socket socket = machine.socket()) {
       socket.connect(Sockets.address(address), CONNECT_MILLIS);
       out = socket.getOutputStream();
-      DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+      InputStream in = socket.getInputStream();
+      byte[] bytes = new byte[READ_BYTES];
       while (broken == null) {
         flush();
-        int head = in.readInt();
-        int flags = in.readByte();
-        int stream = in.readInt();
-        take(head & 0xff, flags, stream, in.readNBytes(head >>> 8));
+        int length = channel.isOpen() ? in.read(bytes) : -1;
+        if (length < 0) {
+          throw new IOException("the connection has ended");
+        }
+        channel.writeInbound(Unpooled.copiedBuffer(bytes, 0, length));
+        while (!events.isEmpty()) {
+          events.remove().deliver();
+        }
       }
-    } catch (IOException | Http2Exception e) {
+    } catch (IOException e) {
       if (out == null) {
         machine.after(PAUSE, () -> fail(e));
       } else {
@@ -260,78 +239,48 @@ final class GrpcChannel {
     }
   }
 
-  private void take(int type, int flags, int stream, byte[] payload)
-      throws IOException, Http2Exception {
-    switch (type) {
-      case SETTINGS, PING -> {
-        if ((flags & END) == 0) {
-          if (type == SETTINGS) {
-            settings(ByteBuffer.wrap(payload));
-          }
-          frame(type, END, 0, type == PING ? payload : new byte[0]);
-        }
-      }
-      case WINDOW -> widen(stream, payload);
-      case DATA -> data(stream, payload);
-      case HEADERS, CONTINUATION -> {
-        headers.writeBytes(payload);
-        if ((flags & END_HEADERS) != 0) {
-          trailers(
-              stream, decoder.decodeHeaders(stream, Unpooled.wrappedBuffer(headers.toByteArray())));
-          headers.reset();
-        }
-      }
-      case RESET -> end(stream, Status.UNAVAILABLE.withDescription("the member reset the call"));
-      default -> {}
+  private final class Frames extends Http2EventAdapter {
+    @Override
+    public int onDataRead(
+        ChannelHandlerContext ignored, int stream, ByteBuf data, int padding, boolean last) {
+      byte[] payload = ByteBufUtil.getBytes(data);
+      events.add(() -> data(stream, payload));
+      return padding;
     }
-    if (headers.size() > LONGEST_MESSAGE) {
-      throw new IOException("the member's headers are too long");
-    }
-  }
 
-  private void settings(ByteBuffer all) {
-    while (all.remaining() >= SETTING_BYTES) {
-      short name = all.getShort();
-      int value = all.getInt();
-      callWindow = name == INITIAL_WINDOW ? value : callWindow;
+    @Override
+    public void onHeadersRead(
+        ChannelHandlerContext ignored,
+        int stream,
+        Http2Headers fields,
+        int dependency,
+        short weight,
+        boolean exclusive,
+        int padding,
+        boolean last) {
+      events.add(() -> trailers(stream, fields));
     }
-  }
 
-  private void widen(int stream, byte[] payload) throws IOException {
-    int more = new DataInputStream(new ByteArrayInputStream(payload)).readInt();
-    Pending call = calls.get(stream);
-    if (stream == 0) {
-      connectionWindow += more;
-    } else if (call != null) {
-      call.granted += more;
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+      events.add(() -> end(stream.id(), RESET));
     }
   }
 
   private void data(int stream, byte[] payload) throws IOException {
-    received += payload.length;
-    if (received > WINDOW_BYTES / 2) {
-      frame(WINDOW, 0, 0, ByteBuffer.allocate(4).putInt(received).array());
-      received = 0;
-    }
     Pending call = calls.get(stream);
     if (call == null) {
       return;
     }
-    call.bytes.writeBytes(payload);
-    if (call.bytes.size() > LONGEST_MESSAGE) {
+    ByteBuf all = call.bytes.discardReadBytes().writeBytes(payload);
+    if (all.readableBytes() > LONGEST_MESSAGE) {
       throw new IOException("the member's message is too long");
     }
-    ByteBuffer all = ByteBuffer.wrap(call.bytes.toByteArray());
-    while (all.remaining() >= 5
-        && all.remaining() - 5 >= Integer.toUnsignedLong(all.getInt(all.position() + 1))) {
-      byte[] message = new byte[all.position(all.position() + 1).getInt()];
-      all.get(message);
-      call.messages.take(message);
+    while (all.isReadable(PREFIX_BYTES)
+        && all.readableBytes() - PREFIX_BYTES >= all.getUnsignedInt(all.readerIndex() + 1)) {
+      call.messages.take(ByteBufUtil.getBytes(all.readSlice(all.skipBytes(1).readInt())));
     }
-    call.bytes.reset();
-    call.bytes.write(all.array(), all.position(), all.remaining());
-    call.owed += payload.length;
-    makeRoom(stream, call);
+    makeRoom(stream);
   }
 
   private void trailers(int stream, Http2Headers fields) {

@@ -102,7 +102,7 @@ final class WireConnection
   CompletableFuture<String> status() {
     return call("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser())
         .thenApply(status ->
-            ("{\"member_id\":\"%s\",\"leader\":\"%s\",\"raftTerm\":\"%s\","
+            ("{\"header\":{\"member_id\":\"%s\"},\"leader\":\"%s\",\"raftTerm\":\"%s\","
                     + "\"raftIndex\":\"%s\",\"raftAppliedIndex\":\"%s\"}")
                 .formatted(
                     Long.toUnsignedString(status.getHeader().getMemberId()),
