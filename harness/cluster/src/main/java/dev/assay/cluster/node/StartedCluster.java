@@ -377,11 +377,11 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return node(node).runs();
   }
 
-  /** The moment is a node's name, a space, and a {@link NodeTrigger}. */
+  /** The moment is a node's name, {@code " log:"}, and the words of a {@link LogTrigger}. */
   @Override
   public final void awaitMoment(String moment, long nanos, Consumer<String> done) {
-    String[] parts = moment.split(" ", 2);
-    NodeTrigger trigger = parts.length < 2 ? null : new NodeTrigger(node(parts[0]), parts[1]);
+    String[] parts = moment.split(" log:", 2);
+    LogTrigger trigger = parts.length < 2 ? null : new LogTrigger(node(parts[0]), parts[1]);
     dispatcher.execute(
         () -> done.accept(trigger != null && trigger.await(nanos) ? parts[0] : ""),
         () -> done.accept(""));

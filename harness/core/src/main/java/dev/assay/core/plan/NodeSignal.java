@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 /** A node takes a role ({@code role:leader}) or logs some words ({@code log:Loading*snapshot}). */
 public record NodeSignal(Role node, String signal, long withinNanos) implements Condition {
   public static final String NAME = "when";
+  private static final String ROLE = "role:";
   static final Spelling SPELLING =
       new Spelling(
           Place.BEFORE_INJECTION,
@@ -28,15 +29,24 @@ public record NodeSignal(Role node, String signal, long withinNanos) implements 
 
   @Override
   public void await(Scene scene, Runnable met) {
-    ClusterView view = scene.view();
-    Consumer<String> seen =
-        by -> view.driver().post(by.isEmpty() ? () -> scene.miss(signal + " did not occur") : met);
+    Consumer<Boolean> done = seen -> {
+      if (seen) {
+        met.run();
+      } else {
+        scene.miss(signal + " did not occur");
+      }
+    };
     // The target reports a role that no node has.
-    scene
-        .firstRoles()
-        .node(node)
-        .ifPresentOrElse(
-            name -> view.cluster().awaitMoment(name + " " + signal, withinNanos, seen), met);
+    scene.firstRoles().node(node).ifPresentOrElse(name -> await(scene.view(), name, done), met);
+  }
+
+  private void await(ClusterView view, String name, Consumer<Boolean> done) {
+    if (signal.startsWith(ROLE)) {
+      view.awaitRole(name, signal.substring(ROLE.length()), withinNanos, done);
+    } else {
+      Consumer<String> logged = by -> view.driver().post(() -> done.accept(!by.isEmpty()));
+      view.cluster().awaitMoment(name + " " + signal, withinNanos, logged);
+    }
   }
 
   @Override

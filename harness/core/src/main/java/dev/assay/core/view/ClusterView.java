@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterView {
   private static final long LEADER_ROUND_NANOS = 200_000_000;
 
+  private static final long ROLE_PAUSE_NANOS = 10_000_000;
+
   /** Enough for an election that another fault delays. */
   private static final long ELECTION_NANOS = 15_000_000_000L;
 
@@ -245,6 +247,26 @@ public final class ClusterView {
         }
       }
     }.run();
+  }
+
+  /** Asks a node again and again, and reports whether it changed to this role in time. */
+  public void awaitRole(String name, String role, long withinNanos, Consumer<Boolean> done) {
+    awaitRole(name, role, driver.now() + withinNanos, false, done);
+  }
+
+  private void awaitRole(
+      String name, String role, long deadline, boolean hadOther, Consumer<Boolean> done) {
+    ask(
+        name,
+        () -> {
+          boolean has = is(name, 0, status -> status.mode().equals(role));
+          if ((has && hadOther) || driver.now() >= deadline) {
+            done.accept(has && hadOther);
+          } else {
+            driver.after(
+                ROLE_PAUSE_NANOS, () -> awaitRole(name, role, deadline, hadOther || !has, done));
+          }
+        });
   }
 
   /**

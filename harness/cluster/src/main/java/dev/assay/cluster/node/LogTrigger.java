@@ -10,42 +10,32 @@ import java.nio.file.Files;
 import java.time.Duration;
 
 /**
- * Waits until a node changes to a role ({@code role:leader}), or logs a new line that contains some
- * words in their order ({@code log:Loading*snapshot}). Polls, so it is some milliseconds late.
+ * Waits until a node logs a new line that contains some words in their order ({@code
+ * Loading*snapshot}). Polls, so it is some milliseconds late.
  */
-final class NodeTrigger {
+final class LogTrigger {
   private static final int MOST_BYTES = 1 << 20;
 
   private final FaultyNode node;
-  private final String kind;
   private final String wanted;
   private long offset;
-  private boolean hadOtherRole;
 
-  NodeTrigger(FaultyNode node, String trigger) {
+  LogTrigger(FaultyNode node, String wanted) {
     this.node = node;
-    this.kind = trigger.substring(0, trigger.indexOf(':') + 1);
-    this.wanted = trigger.substring(kind.length());
+    this.wanted = wanted;
     this.offset = node.log().toFile().length();
   }
 
   /** Returns whether the trigger fired in time. */
   boolean await(long nanos) {
     try {
-      return Deadline.in(Duration.ofNanos(nanos))
-          .poll(kind.equals("role:") ? this::changed : this::logged);
+      return Deadline.in(Duration.ofNanos(nanos)).poll(this::logged);
     } catch (IOException _) {
       return false;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }
-  }
-
-  private boolean changed() {
-    boolean has = NodeHealth.status(node).mode().equals(wanted);
-    hadOtherRole |= !has;
-    return has && hadOtherRole;
   }
 
   private boolean logged() throws IOException {
