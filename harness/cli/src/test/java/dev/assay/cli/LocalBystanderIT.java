@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.disk.WipeAndRollbackFaults;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.process.Sandbox;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.proc.ProcessTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.assay.cluster.bounds;
 
 import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.run.HelperMark;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

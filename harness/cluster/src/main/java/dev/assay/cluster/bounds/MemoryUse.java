@@ -1,6 +1,6 @@
 package dev.assay.cluster.bounds;
 
-import dev.assay.cluster.linux.KernelText;
+import dev.assay.core.proc.KernelText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.assay.cluster.client;
 
 import dev.assay.cluster.linux.LimitMark;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
+import dev.assay.core.proc.ProcessTree;
 import dev.assay.core.run.HelperMark;
-import dev.assay.core.run.ProcessTree;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

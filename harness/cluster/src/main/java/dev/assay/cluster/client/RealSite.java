@@ -1,10 +1,10 @@
 package dev.assay.cluster.client;
 
 import dev.assay.cluster.linux.LimitMark;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ClientSite;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.run.HelperMark;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,8 +2,8 @@ package dev.assay.cluster.clock;
 
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.File;
 import java.io.IOException;

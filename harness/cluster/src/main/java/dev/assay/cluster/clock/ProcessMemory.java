@@ -1,6 +1,6 @@
 package dev.assay.cluster.clock;
 
-import dev.assay.cluster.linux.KernelText;
+import dev.assay.core.proc.KernelText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,10 +1,10 @@
 package dev.assay.cluster.clock;
 
 import dev.assay.cluster.Deadline;
-import dev.assay.cluster.linux.KernelText;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Signal;
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.assay.cluster.command;
 
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,18 +1,12 @@
 package dev.assay.cluster.disk;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.assay.cluster.disk.DiskCall.Kind;
+import dev.assay.cluster.linux.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,7 +18,6 @@ import org.cryptomator.jfuse.api.TimeSpec;
  * Does what Java's library cannot: creates FIFOs, sockets' files and links with an exact target,
  * and sets a file's times without opening it.
  */
-@SuppressWarnings("restricted")
 final class NativeFiles {
   static final int TYPE = 0xf000;
   static final int FIFO = 0x1000;
@@ -53,24 +46,23 @@ final class NativeFiles {
       return;
     }
     try (Arena arena = Arena.ofConfined()) {
-      call(path, function("symlink", ADDRESS, ADDRESS), text(arena, target), text(arena, path));
+      call(path, "symlink", text(arena, target), text(arena, path));
     }
   }
 
   /** The C library has the function {@code mknod} only since version 2.33. */
   private static void node(Path path, long type) throws IOException {
     long mknodat = System.getProperty("os.arch").equals("amd64") ? 259 : 33;
-    MethodHandle syscall = function("syscall", JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG);
     try (Arena arena = Arena.ofConfined()) {
-      call(path, syscall, mknodat, 0L, text(arena, path), type | 0600, 0L);
+      call(path, "syscall", mknodat, 0L, text(arena, path), type | 0600, 0L);
     }
   }
 
   static void setTimes(Path path, TimeSpec accessed, TimeSpec modified) throws IOException {
     long[] times = LongStream.concat(timespec(accessed), timespec(modified)).toArray();
-    MethodHandle set = function("utimensat", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT);
     try (Arena arena = Arena.ofConfined()) {
-      call(path, set, 0, text(arena, path), arena.allocateFrom(JAVA_LONG, times), NO_FOLLOW);
+      long values = arena.allocateFrom(JAVA_LONG, times).address();
+      call(path, "utimensat", 0, text(arena, path), values, NO_FOLLOW);
     }
   }
 
@@ -82,31 +74,18 @@ final class NativeFiles {
     return LongStream.of(instant.getEpochSecond(), instant.getNano());
   }
 
-  private static MethodHandle function(String name, MemoryLayout... arguments) {
-    Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(
-        linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_INT, arguments));
-  }
-
-  private static void call(Path path, MethodHandle function, Object... arguments)
-      throws IOException {
-    int result;
-    try {
-      result = (int) function.invokeWithArguments(arguments);
-    } catch (Throwable t) {
-      throw new IllegalStateException(t);
-    }
-    if (result != 0) {
+  private static void call(Path path, String function, long... arguments) throws IOException {
+    if (Libc.call(function, arguments) != 0) {
       throw new IOException("cannot create or change " + path);
     }
   }
 
-  private static MemorySegment text(Arena arena, Path path) {
+  private static long text(Arena arena, Path path) {
     return text(arena, FileNames.of(path.toAbsolutePath()));
   }
 
-  private static MemorySegment text(Arena arena, String text) {
+  private static long text(Arena arena, String text) {
     byte[] bytes = FileNames.bytes(text);
-    return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
+    return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1)).address();
   }
 }

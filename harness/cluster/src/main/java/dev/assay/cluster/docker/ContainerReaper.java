@@ -3,7 +3,7 @@ package dev.assay.cluster.docker;
 import com.github.dockerjava.api.model.Container;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.cluster.assertion.AssertionFile;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;

@@ -2,10 +2,10 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.KernelSocket.Inet;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.SocketDiag;
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
+import dev.assay.core.proc.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,9 +2,9 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultyNode.Life;
-import dev.assay.cluster.linux.KernelText;
-import dev.assay.cluster.linux.ProcessState;
 import dev.assay.core.fault.Evidence;
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

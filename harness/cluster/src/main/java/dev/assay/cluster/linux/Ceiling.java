@@ -1,6 +1,8 @@
 package dev.assay.cluster.linux;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

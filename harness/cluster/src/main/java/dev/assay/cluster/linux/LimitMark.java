@@ -2,6 +2,7 @@ package dev.assay.cluster.linux;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.assay.core.proc.ProcessTable;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.assay.cluster.linux;
 
+import dev.assay.core.proc.KernelText;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

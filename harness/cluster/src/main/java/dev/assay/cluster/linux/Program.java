@@ -1,7 +1,7 @@
 package dev.assay.cluster.linux;
 
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.assay.cluster.linux;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.core.proc.KernelText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.assay.cluster.linux;
 
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessState;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

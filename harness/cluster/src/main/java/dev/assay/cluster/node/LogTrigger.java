@@ -2,7 +2,6 @@ package dev.assay.cluster.node;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.fault.NodeHealth;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
-import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.Program;
+import dev.assay.core.proc.KernelText;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.system.Abilities;
 import java.io.File;

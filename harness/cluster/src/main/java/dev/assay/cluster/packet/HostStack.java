@@ -1,12 +1,12 @@
 package dev.assay.cluster.packet;
 
-import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.OpenSocket;
-import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.NetworkStack.Stopped;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

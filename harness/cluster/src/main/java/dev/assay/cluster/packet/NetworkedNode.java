@@ -1,6 +1,6 @@
 package dev.assay.cluster.packet;
 
-import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.proc.ProcessTable;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -1,11 +1,11 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.Ports;
-import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.node.NodeDevices;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
+import dev.assay.core.proc.KernelText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;

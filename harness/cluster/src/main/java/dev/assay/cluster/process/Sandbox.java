@@ -2,9 +2,9 @@ package dev.assay.cluster.process;
 
 import com.sun.security.auth.module.UnixSystem;
 import dev.assay.cluster.Capabilities;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.packet.PacketRules;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

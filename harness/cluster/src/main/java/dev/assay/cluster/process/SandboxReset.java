@@ -2,13 +2,13 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.KernelSocket;
-import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.Mounts;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.cluster.linux.SocketDiag;
+import dev.assay.core.proc.KernelText;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.reaper.MarkedProcesses;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

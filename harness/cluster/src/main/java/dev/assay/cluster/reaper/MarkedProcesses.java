@@ -1,8 +1,8 @@
 package dev.assay.cluster.reaper;
 
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.SocketTable;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,11 +2,11 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.fault.Excuses;
 import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.cluster.packet.NodeGates;
+import dev.assay.core.proc.ProcessState;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Cluster.NodeEvent;

@@ -2,7 +2,7 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.Program;
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;

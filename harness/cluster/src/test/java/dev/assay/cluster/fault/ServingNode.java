@@ -1,7 +1,7 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.cluster.disk.UnmountedDisk;
-import dev.assay.cluster.linux.ProcessState;
+import dev.assay.core.proc.ProcessState;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;

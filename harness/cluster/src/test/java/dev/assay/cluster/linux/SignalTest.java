@@ -1,10 +1,14 @@
 package dev.assay.cluster.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,5 +34,11 @@ final class SignalTest {
 
   private static boolean stopped(long pid) {
     return ProcessTable.find(pid).filter(ProcessState::stopped).isPresent();
+  }
+
+  @Test
+  void refusesBroadcastSignals() {
+    assertThatThrownBy(() -> Signal.KILL.to(1)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> Signal.KILL.to(-1)).isInstanceOf(IllegalArgumentException.class);
   }
 }

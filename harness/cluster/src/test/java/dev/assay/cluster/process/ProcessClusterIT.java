@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.client.ClientFaults;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.spi.CleanEnvironment;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.Deadline;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

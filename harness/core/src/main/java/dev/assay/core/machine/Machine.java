@@ -77,7 +77,7 @@ public interface Machine {
   /** Starts a program whose standard streams are pipes. */
   Process launch(ProcessBuilder program) throws IOException;
 
-  /** Like {@link dev.assay.core.run.ProcessTree#kill}, for a program of this machine. */
+  /** Like {@link dev.assay.core.proc.ProcessTree#kill}, for a program of this machine. */
   void kill(Process program);
 
   /** A name of letters, digits and dashes that no other client of the cluster uses. */

@@ -1,6 +1,6 @@
 package dev.assay.core.machine;
 
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -29,13 +29,14 @@ public record NodeSignal(Role node, String signal, long withinNanos) implements 
 
   @Override
   public void await(Scene scene, Runnable met) {
-    Consumer<Boolean> done = seen -> {
-      if (seen) {
-        met.run();
-      } else {
-        scene.miss(signal + " did not occur");
-      }
-    };
+    Consumer<Boolean> done =
+        seen -> {
+          if (seen) {
+            met.run();
+          } else {
+            scene.miss(signal + " did not occur");
+          }
+        };
     // The target reports a role that no node has.
     scene.firstRoles().node(node).ifPresentOrElse(name -> await(scene.view(), name, done), met);
   }

@@ -1,11 +1,11 @@
 package dev.assay.core.stall;
 
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.runner.RealTimeDriver;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,19 +27,13 @@ public final class DriverWatchdog implements AutoCloseable {
   /** The unit of processor time in {@code /proc}. */
   private static final long TICK_MILLIS = 10;
 
-  /** The fields of a thread's {@code stat}, counted from the one after its name. */
-  private static final int STATE = 0;
-
-  private static final int USER_TICKS = 11;
-  private static final int SYSTEM_TICKS = 12;
-
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("assay-watchdog").factory());
   private final RealTimeDriver driver;
   private final Runnable stalled;
   private final StuckTime stuck = new StuckTime();
-  private volatile @Nullable Path stat;
+  private volatile @Nullable Path folder;
   private volatile long limitMillis;
 
   /** The driver's current task, and its thread's kernel state and total processor time. */
@@ -84,7 +78,7 @@ public final class DriverWatchdog implements AutoCloseable {
 
   private void findThread() {
     try {
-      stat = Path.of("/proc/thread-self/stat").toRealPath();
+      folder = Path.of("/proc/thread-self").toRealPath();
     } catch (IOException _) {
       // Without the kernel's view, every sample counts in full.
     }
@@ -99,18 +93,10 @@ public final class DriverWatchdog implements AutoCloseable {
 
   private Sample sample() {
     long task = driver.currentTask();
-    Path file = stat;
-    if (task != RealTimeDriver.IDLE && file != null) {
-      try {
-        String line = Files.readString(file, StandardCharsets.ISO_8859_1);
-        String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
-        long ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
-        return new Sample(task, fields[STATE].charAt(0), ticks * TICK_MILLIS);
-      } catch (IOException _) {
-        // The thread has ended, or no file can be opened.
-      }
-    }
-    return new Sample(task, 'S', 0);
+    return Optional.ofNullable(task == RealTimeDriver.IDLE ? null : folder)
+        .flatMap(ProcessTable::stat)
+        .map(thread -> new Sample(task, thread.state(), thread.cpuTicks() * TICK_MILLIS))
+        .orElse(new Sample(task, 'S', 0));
   }
 
   @Override

@@ -3,11 +3,11 @@ package dev.assay.engine.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.cluster.linux.ProcessState;
-import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.process.Sandbox;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.cluster.reaper.RunRecord;
+import dev.assay.core.proc.ProcessState;
+import dev.assay.core.proc.ProcessTable;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;

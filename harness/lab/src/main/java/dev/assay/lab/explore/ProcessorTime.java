@@ -1,6 +1,6 @@
 package dev.assay.lab.explore;
 
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.assay.lab.mutants;
 
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import dev.assay.engine.Stopwatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

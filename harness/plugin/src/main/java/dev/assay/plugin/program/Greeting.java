@@ -2,7 +2,7 @@ package dev.assay.plugin.program;
 
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.machine.Machine;
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

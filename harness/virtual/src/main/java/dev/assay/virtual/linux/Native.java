@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.assay.cluster.linux.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -12,18 +13,12 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** The harness's own system calls. */
+/** The harness's own system calls. Unlike {@link Libc#call}, they return 64 bits, or the error. */
 @SuppressWarnings("restricted")
 public final class Native {
-  private static final Linker LINKER = Linker.nativeLinker();
   private static final MethodHandle SYSCALL =
       syscall(Linker.Option.firstVariadicArg(1), Linker.Option.captureCallState("errno"));
   private static final MethodHandle WITHOUT_ERRNO = syscall(Linker.Option.firstVariadicArg(1));
-  private static final MethodHandle SPAWN =
-      LINKER.downcallHandle(
-          LINKER.defaultLookup().findOrThrow("posix_spawnp"),
-          FunctionDescriptor.of(
-              JAVA_INT, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS));
   private static final ThreadLocal<MemorySegment> STATE =
       ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
   private static final ThreadLocal<MemorySegment> LIMITS =
@@ -36,11 +31,13 @@ public final class Native {
   private Native() {}
 
   private static MethodHandle syscall(Linker.Option... options) {
-    return LINKER.downcallHandle(
-        LINKER.defaultLookup().findOrThrow("syscall"),
-        FunctionDescriptor.of(
-            JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-        options);
+    return Linker.nativeLinker()
+        .downcallHandle(
+            Libc.function("syscall"),
+            FunctionDescriptor.of(
+                JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
+                JAVA_LONG),
+            options);
   }
 
   /**
@@ -110,13 +107,11 @@ public final class Native {
       for (int i = 0; i < words.length; i++) {
         list.setAtIndex(ADDRESS, i, arena.allocateFrom(words[i]));
       }
-      MemorySegment program = arena.allocateFrom(words[0]);
-      int error = (int) SPAWN.invokeExact(pid, program, 0L, 0L, list, arena.allocate(ADDRESS));
-      if (error == 0) {
+      long program = arena.allocateFrom(words[0]).address();
+      long empty = arena.allocate(ADDRESS).address();
+      if (Libc.call("posix_spawnp", pid.address(), program, 0, 0, list.address(), empty) == 0) {
         return pid.get(JAVA_INT, 0);
       }
-    } catch (Throwable t) {
-      throw new IllegalStateException(t);
     }
     throw new IOException("cannot start the program " + words[0]);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.linux.Program;
-import dev.assay.core.run.ProcessTree;
+import dev.assay.core.proc.ProcessTree;
 import dev.assay.virtual.kernel.Gaps;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.assay.cluster.linux;
+package dev.assay.core.proc;
 
 import java.util.Arrays;
 import java.util.List;
@@ -8,14 +8,24 @@ import java.util.List;
  *
  * @param state {@code R}, {@code S}, {@code T} (stopped), {@code Z} (zombie), etc.
  * @param threads the process's thread count; its first thread may exit before the others
+ * @param cpuTicks the processor time so far, in clock ticks
  * @param startTicks the start time in clock ticks since boot; with the pid, unique until a reboot
  */
 public record ProcessState(
-    long pid, char state, long parent, long group, long session, long threads, long startTicks) {
+    long pid,
+    char state,
+    long parent,
+    long group,
+    long session,
+    long threads,
+    long cpuTicks,
+    long startTicks) {
   private static final int STATE = 0;
   private static final int PARENT = 1;
   private static final int GROUP = 2;
   private static final int SESSION = 3;
+  private static final int USER = 11;
+  private static final int SYSTEM = 12;
   private static final int THREADS = 17;
   private static final int START = 19;
 
@@ -34,6 +44,7 @@ public record ProcessState(
         Long.parseLong(fields.get(GROUP)),
         Long.parseLong(fields.get(SESSION)),
         Long.parseLong(fields.get(THREADS)),
+        Long.parseLong(fields.get(USER)) + Long.parseLong(fields.get(SYSTEM)),
         Long.parseLong(fields.get(START)));
   }
 

@@ -1,4 +1,4 @@
-package dev.assay.cluster.linux;
+package dev.assay.core.proc;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +89,8 @@ public final class ProcessTable {
     return found;
   }
 
-  private static Optional<ProcessState> stat(Path folder) {
+  /** The process or thread that has this folder in {@code /proc}, unless it has exited. */
+  public static Optional<ProcessState> stat(Path folder) {
     try {
       return Optional.of(ProcessState.parse(KernelText.read(folder.resolve("stat"))));
     } catch (IOException _) {

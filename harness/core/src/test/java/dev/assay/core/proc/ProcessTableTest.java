@@ -1,12 +1,8 @@
-package dev.assay.cluster.linux;
+package dev.assay.core.proc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +14,7 @@ final class ProcessTableTest {
     ProcessState state =
         ProcessState.parse(
             "4711 (a (b) T) S 12 4711 4700 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 19 0 987654 11 12");
-    assertThat(state).isEqualTo(new ProcessState(4711, 'S', 12, 4711, 4700, 19, 987_654));
+    assertThat(state).isEqualTo(new ProcessState(4711, 'S', 12, 4711, 4700, 19, 11, 987_654));
     assertThat(state.stopped()).isFalse();
     assertThat(state.dead()).isFalse();
   }
@@ -78,22 +74,5 @@ final class ProcessTableTest {
     assertThat(ProcessTable.find(Integer.MAX_VALUE)).isEmpty();
     assertThat(ProcessTable.threads(Integer.MAX_VALUE)).isEmpty();
     assertThat(ProcessTable.environment(Integer.MAX_VALUE)).isEmpty();
-  }
-
-  @Test
-  void refusesBroadcastSignals() {
-    assertThatThrownBy(() -> Signal.KILL.to(1)).isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> Signal.KILL.to(-1)).isInstanceOf(IllegalArgumentException.class);
-  }
-
-  @Test
-  void seesBothEndsOfAnEstablishedConnection() throws IOException {
-    InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
-    try (ServerSocket listener = new ServerSocket(0, 1, loopback);
-        Socket socket = new Socket(loopback, listener.getLocalPort())) {
-      SocketTable.Pair near = new SocketTable.Pair(socket.getLocalPort(), socket.getPort());
-      SocketTable.Pair far = new SocketTable.Pair(socket.getPort(), socket.getLocalPort());
-      assertThat(SocketTable.established()).contains(near, far);
-    }
   }
 }

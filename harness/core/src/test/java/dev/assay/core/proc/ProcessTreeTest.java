@@ -1,4 +1,4 @@
-package dev.assay.core.run;
+package dev.assay.core.proc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.assay.cluster.linux;
+package dev.assay.core.proc;
 
 import java.io.IOException;
 import java.io.InputStream;
