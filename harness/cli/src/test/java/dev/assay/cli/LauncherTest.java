@@ -273,7 +273,7 @@ class LauncherTest {
     assertThat(exit(launch("server"))).isZero();
     assertThat(Files.readAllLines(folder.resolve("java")))
         .filteredOn(call -> call.contains("-XX:AOTCache"))
-        .anyMatch(call -> call.matches(".*AOTCacheOutput.*Main run.*"))
+        .anyMatch(call -> call.matches(".*AOTCacheOutput.*RunTraining.*"))
         .anyMatch(call -> call.matches(".*AOTCacheOutput.*ImageTraining.*"))
         .anyMatch(call -> call.matches(".*AOTCache=\\S*assay.aot.*"))
         .anyMatch(call -> call.matches(".*AOTCache=\\S*server.aot.*"))

@@ -25,6 +25,9 @@ public record TimeBins(long widthNanos, List<Bin> bins, Map<String, Quantiles> b
   /** Latencies in microseconds; all 0 when {@code count} is. */
   public record Quantiles(long count, long p50, long p95, long p99, long max) {
     public static Quantiles of(Histogram histogram) {
+      if (histogram.getTotalCount() == 0) {
+        return new Quantiles(0, 0, 0, 0, 0); // Each percentile would scan all buckets.
+      }
       return new Quantiles(
           histogram.getTotalCount(),
           histogram.getValueAtPercentile(50),
