@@ -27,6 +27,20 @@ jobs:
           maven-version: 3.10.3
       - name: Allow user namespaces, in which some tests run without root
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Restore what the release tier has downloaded and built
+        if: inputs.tier == 'release'
+        uses: actions/cache@v6
+        with:
+          path: ~/release-cache
+          key: release-${{ hashFiles('**/pom.xml', 'examples/**/go.mod', 'examples/**/fetch', 'examples/**/prepare') }}
+          restore-keys: release-
+      - name: Let root's Maven, Go and pip use that cache
+        if: inputs.tier == 'release'
+        run: |
+          for folder in .m2 .cache go; do
+            mkdir -p ~/release-cache/"$folder"
+            sudo ln -sT ~/release-cache/"$folder" /root/"$folder" || echo "/root/$folder is not cached"
+          done
       # As root, .ci/run installs the servers that it needs, and can inject disk faults.
       - name: Run the tests
         env:
@@ -36,6 +50,9 @@ jobs:
         run: |
           sudo git config --system --add safe.directory "$PWD"
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "DEBIAN_MIRROR=$DEBIAN_MIRROR" .ci/run ${TIER:+"$TIER"}
+      - name: Make the cache readable
+        if: inputs.tier == 'release'
+        run: sudo chown -R "$USER" ~/release-cache
       - uses: actions/upload-artifact@v7
         if: always()
         with:

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,10 +107,23 @@ final class ExamplesIT {
   @ParameterizedTest
   @MethodSource("skeletons")
   @Tag("slow")
-  void aSkeletonIsValidUnderItsScriptAndUnderASearch(String language, String kind)
-      throws Exception {
+  void aSkeletonIsValidWhenItIsKilled(String language, String kind) throws Exception {
+    init(language, kind);
+    var _ = typed(0, "sh s/test.sh --faults kill --time-limit 3s");
+  }
+
+  private void init(String language, String kind) throws Exception {
     needs(language);
     var _ = typed(0, "assay init s --language %s --kind %s".formatted(language, kind));
+  }
+
+  /** Each language and each kind at least once. */
+  @ParameterizedTest
+  @CsvSource({"java, registers", "go, kv", "python, queue", "go, lock"})
+  @Tag("slow")
+  void aSkeletonIsValidUnderItsScriptAndUnderASearch(String language, String kind)
+      throws Exception {
+    init(language, kind);
     var _ = typed(0, "sh s/test.sh");
     assertEnds(0, ".", "sed -i s/suite/explore/ s/test.sh; sh s/test.sh --time-budget 1m");
   }
