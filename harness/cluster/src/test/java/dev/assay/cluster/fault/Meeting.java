@@ -195,11 +195,12 @@ final class Meeting implements AutoCloseable {
     if (dice.nextBoolean()) {
       FaultAction healed = sameOrder ? a : b;
       boolean proven = ended.join().proven();
-      // A member that the other fault keeps down cannot join yet, and may still exit for that
-      // reason.
+      // A member that the other fault keeps down or paused cannot join yet, and may still exit for
+      // that reason. A pause that waits for the node can catch it between its start and its answer.
       if (!proven
           && healed.kind() == ActionKind.MEMBERSHIP
-          && !processes.holders(NODE, healed.id()).isEmpty()) {
+          && (!processes.holders(NODE, healed.id()).isEmpty()
+              || processes.betweenPauses(NODE, paused -> paused))) {
         joining = List.of(healed.id());
       }
       FaultAction left = sameOrder ? b : a;
