@@ -164,7 +164,7 @@ public final class CacheWorkload extends BuiltInWorkload {
       if (entry.f().equals(Events.PHASE)) {
         return new Viewers(dice.next(), pace, viewers, keys, nextValue, now);
       }
-      return entry.actor() instanceof Actor.Client(int process) && entry.type().completes()
+      return entry.actor() instanceof Actor.Client(int process, _) && entry.type().completes()
           ? completed(process % context.slots(), entry, now)
           : this;
     }

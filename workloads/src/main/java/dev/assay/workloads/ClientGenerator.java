@@ -14,7 +14,7 @@ interface ClientGenerator extends Generator {
 
   @Override
   default Generator update(Context context, Entry entry) {
-    return entry.actor() instanceof Actor.Client(int process)
+    return entry.actor() instanceof Actor.Client(int process, _)
         ? after(context, process, entry)
         : this;
   }

@@ -172,7 +172,7 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
       if (entry.f().equals(Events.PHASE)) {
         return new Members(dice.next(), pace, members, new Stage(Goal.ALL_IN, now));
       }
-      if (!(entry.actor() instanceof Actor.Client(int process)) || !entry.type().completes()) {
+      if (!(entry.actor() instanceof Actor.Client(int process, _)) || !entry.type().completes()) {
         return this;
       }
       int slot = process % context.slots();

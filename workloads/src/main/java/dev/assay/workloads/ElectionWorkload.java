@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code lead} lists the candidates after a {@code sync}. It returns the {@code epoch} if the
  *       {@code candidate} is first; otherwise it fails with {@value #WAITS}, or with {@value #GONE}
  *       if its node no longer exists.
- *   <li>{@code publish} writes an {@code item} under an {@code epoch}: see {@link FencedResource}.
+ *   <li>{@code alive} writes an {@code item} under an {@code epoch}: see {@link FencedResource}.
  *   <li>{@code resign} deletes the node of a {@code candidate} and {@code epoch}. Names are unique,
  *       so it never deletes another candidate's node, whichever session sends it.
  * </ul>
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionWorkload extends BuiltInWorkload {
   static final String CAMPAIGN = "campaign";
   static final String LEAD = "lead";
-  static final String PUBLISH = "publish";
+  static final String ALIVE = "alive";
   static final String RESIGN = "resign";
   static final String CANDIDATE = "candidate";
   static final String EPOCH = "epoch";
@@ -52,7 +52,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
   private static final int CLIENTS_PER_ELECTION = 4;
 
   public ElectionWorkload() {
-    var draft = new WorkloadDescriptor.Draft("election", CAMPAIGN, LEAD, PUBLISH, RESIGN);
+    var draft = new WorkloadDescriptor.Draft("election", CAMPAIGN, LEAD, ALIVE, RESIGN);
     draft.description =
         "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
             + " epoch (term)";
@@ -74,7 +74,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
 
   @Override
   public WorkloadTracker tracker() {
-    return new SecondHolderSeen(PUBLISH, EPOCH);
+    return new SecondHolderSeen(ALIVE, EPOCH);
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
       }
       case LEAD ->
           conversation.sync(folder, () -> lead(folder, number(operation, CANDIDATE), conversation));
-      case PUBLISH -> {
+      case ALIVE -> {
         long epoch = number(operation, EPOCH);
         long item = number(operation, ITEM);
         new FencedResource(conversation.paths.of(key + "-resource"))
@@ -219,7 +219,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
       }
       value.put(EPOCH, candidate.epoch());
       value.put(ITEM, nextItem);
-      return new Operation(PUBLISH, candidate.election(), value);
+      return new Operation(ALIVE, candidate.election(), value);
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
   public EtcdLockWorkload() {
     var draft =
         new WorkloadDescriptor.Draft(
-            "etcd-lock", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+            "etcd-lock", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
     draft.description =
         "Like lock-fenced, but clients wait for the locks of etcd's own lock service";
     draft.specialApi = "etcd's lock service";
@@ -45,7 +45,7 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
 
   @Override
   public WorkloadTracker tracker() {
-    return new SecondHolderSeen(LockWorkload.WORK, LockWorkload.TOKEN);
+    return new SecondHolderSeen(LockWorkload.ALIVE, LockWorkload.TOKEN);
   }
 
   @Override

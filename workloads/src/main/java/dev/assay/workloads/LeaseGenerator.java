@@ -247,7 +247,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
       case IDLE -> new Operation(LockWorkload.ACQUIRE, key, request(claim));
       case HOLDING ->
           new Operation(
-              LockWorkload.WORK,
+              LockWorkload.ALIVE,
               key,
               Maps.fields(LockWorkload.TOKEN, claim.token, LockWorkload.ITEM, nextItem));
       default ->
@@ -283,7 +283,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
       return new Operation(ElectionWorkload.RESIGN, key, value);
     }
     value.put(ElectionWorkload.ITEM, nextItem);
-    return new Operation(ElectionWorkload.PUBLISH, key, value);
+    return new Operation(ElectionWorkload.ALIVE, key, value);
   }
 
   private long patienceMillis(long mostNanos) {
@@ -307,7 +307,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   public Generator update(Context context, Entry entry) {
     long now = context.nowNanos();
     RandomGenerator random = dice.random();
-    if (entry.actor() instanceof Actor.Client(int process)) {
+    if (entry.actor() instanceof Actor.Client(int process, _)) {
       int slot = process % context.slots();
       return entry.type() == EntryType.INVOKE ? with(lives, run) : completed(slot, entry, now);
     }

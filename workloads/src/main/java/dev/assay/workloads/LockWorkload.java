@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code acquire} tries once to create the ephemeral lock node, with the item as its data. It
  *       returns the creation's position as the {@code token}, or fails with {@value #HELD}.
- *   <li>{@code work} writes the item to the resource under a {@code token}. Without fencing, the
+ *   <li>{@code alive} writes the item to the resource under a {@code token}. Without fencing, the
  *       write succeeds no matter which client holds the lock; if {@code fenced}, the resource is a
  *       {@code FencedResource}, which rejects a token below the highest that it has seen.
  *   <li>{@code release}, with the {@code item} of the acquisition, deletes the lock node.
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class LockWorkload extends BuiltInWorkload {
   static final String ACQUIRE = "acquire";
-  static final String WORK = "work";
+  static final String ALIVE = "alive";
   static final String RELEASE = "release";
   static final String TOKEN = "token";
   static final String ITEM = "item";
@@ -54,7 +54,7 @@ public class LockWorkload extends BuiltInWorkload {
   private final boolean fenced;
 
   public LockWorkload() {
-    var draft = new WorkloadDescriptor.Draft("lock", ACQUIRE, WORK, "release");
+    var draft = new WorkloadDescriptor.Draft("lock", ACQUIRE, ALIVE, "release");
     draft.description = "Acquire and release locks; checks mutual exclusion";
     draft.needs = List.of("acquire", "alive", RELEASE);
     draft.suiteFaults =
@@ -77,7 +77,7 @@ public class LockWorkload extends BuiltInWorkload {
   /** The workload {@code lock-fenced}. */
   public static final class Fenced extends LockWorkload {
     public Fenced() {
-      var draft = new WorkloadDescriptor.Draft("lock-fenced", ACQUIRE, WORK, "release");
+      var draft = new WorkloadDescriptor.Draft("lock-fenced", ACQUIRE, ALIVE, "release");
       draft.description =
           "Like lock, but a lock's holder also writes to a resource that rejects old fencing "
               + "tokens";
@@ -94,7 +94,7 @@ public class LockWorkload extends BuiltInWorkload {
 
   @Override
   public WorkloadTracker tracker() {
-    return new SecondHolderSeen(WORK, TOKEN);
+    return new SecondHolderSeen(ALIVE, TOKEN);
   }
 
   @Override
@@ -111,13 +111,13 @@ public class LockWorkload extends BuiltInWorkload {
     long item = number(operation, ITEM);
     switch (operation.f()) {
       case ACQUIRE -> acquire(lock, item, conversation);
-      case WORK -> {
+      case ALIVE -> {
         String resource = conversation.paths.of(lock + "-resource");
         if (fenced) {
           long token = number(operation, TOKEN);
           new FencedResource(resource).write(token, item, conversation);
         } else {
-          conversation.put(resource, NumberText.of(item), "work");
+          conversation.put(resource, NumberText.of(item), "alive");
         }
       }
       case RELEASE -> release(lock, item, conversation);
@@ -224,7 +224,7 @@ public class LockWorkload extends BuiltInWorkload {
     private Operation held(Holder holder, RandomGenerator random) {
       boolean releases = random.nextDouble() < RELEASES;
       Object value = Maps.fields(TOKEN, holder.token(), ITEM, releases ? holder.item() : nextItem);
-      return new Operation(releases ? RELEASE : WORK, holder.lock(), value);
+      return new Operation(releases ? RELEASE : ALIVE, holder.lock(), value);
     }
 
     @Override

@@ -202,7 +202,7 @@ final class RevisionWatchers implements WorkloadTracker, Generator {
 
   @Override
   public Generator update(Context context, Entry entry) {
-    if (!(entry.actor() instanceof Actor.Client(int process))) {
+    if (!(entry.actor() instanceof Actor.Client(int process, _))) {
       return this;
     }
     Watcher watcher = watchers.computeIfAbsent(process, _ -> new Watcher());

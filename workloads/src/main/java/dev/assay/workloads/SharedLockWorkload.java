@@ -31,7 +31,7 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
     public Semaphore() {
       var draft =
           new WorkloadDescriptor.Draft(
-              "semaphore", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+              "semaphore", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
       draft.description = "Acquire and release the permits of semaphores; needs a lease";
       draft.needs = List.of("acquire-permit", "alive", LockWorkload.RELEASE);
       super(draft);
@@ -54,7 +54,7 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
     public ReadWrite() {
       var draft =
           new WorkloadDescriptor.Draft(
-              "rw-lock", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+              "rw-lock", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
       draft.description = "Acquire and release read/write locks; needs a lease";
       draft.needs = List.of("acquire-read", "acquire-write", "alive", LockWorkload.RELEASE);
       super(draft);

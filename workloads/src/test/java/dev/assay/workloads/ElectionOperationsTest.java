@@ -28,7 +28,7 @@ class ElectionOperationsTest {
   private static final Operation RESIGN =
       new Operation("resign", "e0", Map.of("candidate", 7L, "epoch", 12L));
   private static final Operation PUBLISH =
-      new Operation("publish", "e0", Map.of("candidate", 7L, "epoch", 12L, "item", 9L));
+      new Operation("alive", "e0", Map.of("candidate", 7L, "epoch", 12L, "item", 9L));
   private static final Map<String, Object> ELECTED = Map.of("candidate", 7L, "epoch", 12L);
 
   private static Outcome outcome(Operation operation, Reply... replies) {

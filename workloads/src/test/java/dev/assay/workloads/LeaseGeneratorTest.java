@@ -75,7 +75,7 @@ final class LeaseGeneratorTest {
   @ValueSource(strings = {"lock", "election"})
   void aClientReleasesAfterAnUnknownOutcomeUntilItHasAnAnswer(String name) {
     Random random = new Random(3);
-    run.unanswered = it -> it.f().matches("acquire|campaign|work") && random.nextInt(5) == 0;
+    run.unanswered = it -> it.f().matches("acquire|campaign|alive") && random.nextInt(5) == 0;
     run.dropped = it -> LockStates.RELEASES.contains(it.f()) && random.nextBoolean();
     assertThat(run.run(name, 3)).extracting(Entry::error).contains("lost", "dropped");
     assertValid(name);

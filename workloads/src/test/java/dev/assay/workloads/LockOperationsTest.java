@@ -28,7 +28,7 @@ class LockOperationsTest {
   private static final Operation RELEASE =
       new Operation("release", "l0", Map.of("token", 76L, "item", 5L));
   private static final Operation WORK =
-      new Operation("work", "l0", Map.of("token", 76L, "item", 9L));
+      new Operation("alive", "l0", Map.of("token", 76L, "item", 9L));
 
   private static Outcome plain(Operation operation, Reply... replies) {
     return Script.outcome("lock", operation, replies);

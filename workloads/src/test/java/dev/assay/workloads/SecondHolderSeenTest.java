@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SecondHolderSeenTest {
-  private final SecondHolderSeen showing = new SecondHolderSeen("work", "token");
+  private final SecondHolderSeen showing = new SecondHolderSeen("alive", "token");
 
   private void completed(EntryType type, String f, String key, long token) {
     Map<String, Object> value = Map.of("token", token, "item", 7L);
@@ -19,13 +19,13 @@ class SecondHolderSeenTest {
 
   @Test
   void workUnderTwoTokensOfOneLockShowsASecondHolder() {
-    completed(EntryType.OK, "work", "l0", 5);
-    completed(EntryType.OK, "work", "l0", 5);
-    completed(EntryType.OK, "work", "l1", 6);
-    completed(EntryType.INFO, "work", "l0", 7);
+    completed(EntryType.OK, "alive", "l0", 5);
+    completed(EntryType.OK, "alive", "l0", 5);
+    completed(EntryType.OK, "alive", "l1", 6);
+    completed(EntryType.INFO, "alive", "l0", 7);
     completed(EntryType.OK, "acquire", "l0", 8);
     assertThat(showing.enough()).isFalse();
-    completed(EntryType.OK, "work", "l0", 8);
+    completed(EntryType.OK, "alive", "l0", 8);
     assertThat(showing.enough()).isTrue();
   }
 }

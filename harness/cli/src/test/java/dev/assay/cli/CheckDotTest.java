@@ -42,7 +42,7 @@ final class CheckDotTest {
     assertThat(check(dot, WRITE, WRITE + READ)).isEqualTo(ExitCode.INVALID);
     assertThat(Files.readString(dot))
         .startsWith("digraph failure {\n  label=\"Not linearizable: key \\\"]\\\\\";")
-        .contains("r1 (read of 2) is not possible in this state");
+        .contains("op1 (read of 2) is not possible in this state");
   }
 
   @Test

@@ -122,7 +122,7 @@ final class ExploreIT {
             + " --workload lock";
     String first = assay(2, explore);
     assertThat(first)
-        .contains("lock with 4 fault sequences", "no crash point", "log lines and role changes");
+        .contains("lock with 4 stretches", "no crash point", "log lines and role changes");
     Path search = only("part-1-of-2");
     try (DirectoryStream<Path> found = Files.newDirectoryStream(search, "explore-*")) {
       search = found.iterator().next();

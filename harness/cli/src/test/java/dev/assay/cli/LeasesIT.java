@@ -88,7 +88,7 @@ final class LeasesIT {
     assertThat(fault.isProven() && fault.isHealed()).as(kind).isTrue();
     return Operations.ofClients(history).stream()
         .filter(it ->
-            it.invoke().actor() instanceof Actor.Client(int process)
+            it.invoke().actor() instanceof Actor.Client(int process, _)
                 && fault.clients().contains(process % CLIENTS))
         .filter(it -> it.lastEntry().time() >= fault.asked().time())
         .filter(it -> it.lastEntry().time() <= fault.endedNanos() + 1_000_000_000)

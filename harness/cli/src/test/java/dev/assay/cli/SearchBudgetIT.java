@@ -73,7 +73,7 @@ final class SearchBudgetIT {
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
     assertThat(judgement.kindsProven()).containsExactly("partition-one");
     assertThat(StretchPace.of(checked.history()).orElseThrow().text())
-        .startsWith("2 sequences")
+        .startsWith("2 stretches")
         .endsWith("the search's time was up");
     return checked;
   }
@@ -82,7 +82,7 @@ final class SearchBudgetIT {
   void aTrialThatEndedEarlyIsCheckedAndReplaysExactly() throws Exception {
     Path run = endedEarly("virtual").result().files().folder();
     AssayProcess replay = AssayProcess.run(folder, "run", "--replay", run.toString());
-    assertThat(replay.err() + replay.out()).contains("equal to the replayed run's", "2 sequences");
+    assertThat(replay.err() + replay.out()).contains("equal to the replayed run's", "2 stretches");
     assertThat(replay.exitCode()).isZero();
   }
 

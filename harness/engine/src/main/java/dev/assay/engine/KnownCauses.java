@@ -6,6 +6,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -30,8 +31,6 @@ public final class KnownCauses {
   /** Assay polls for leaders, and a fault can delay the answers by their timeout. */
   private static final long SEEN_WITHIN_NANOS = 10_000_000_000L;
 
-  private static final String KNOWN = "Known issue in ";
-
   private KnownCauses() {}
 
   /** The cause becomes the last line of the violation's explanation. */
@@ -42,7 +41,7 @@ public final class KnownCauses {
       List<Entry> history,
       Function<Violation, String> knownCause) {
     RunSpec spec = run.spec();
-    String known = KNOWN + SystemLabel.of(spec.system(), run.versions()).name() + ": ";
+    String system = SystemLabel.of(spec.system(), run.versions()).name();
     List<Guarantee> guarantees = new ArrayList<>();
     for (Guarantee each : judgement.guarantees()) {
       String cause =
@@ -59,7 +58,8 @@ public final class KnownCauses {
                       history,
                       text ->
                           spec.nodeNames().stream().anyMatch(it -> has(files.nodeLog(it), text))));
-      guarantees.add(cause.isEmpty() ? each : each.followedBy(List.of(known + cause)));
+      guarantees.add(
+          cause.isEmpty() ? each : each.remarking(List.of(new Remark.KnownIssue(system, cause))));
     }
     return new Judgement(
         judgement.verdict(),
@@ -87,11 +87,6 @@ public final class KnownCauses {
     } catch (IOException | UncheckedIOException _) {
       return false;
     }
-  }
-
-  /** Whether this line of an explanation is the known cause. */
-  public static boolean isKnownIssue(String line) {
-    return line.startsWith(KNOWN);
   }
 
   /** The kinds of fault that began before the end of the evidence; all if there is none. */

@@ -85,7 +85,7 @@ public record RunResult(
     kinds.putAll(LeftOutFaults.in(judgement.guarantees()));
     for (String kind : spec().faultPolicy().swarm()) {
       if (judgement.faults().stream().noneMatch(tally -> tally.kind().equals(kind))) {
-        kinds.put(kind, NO_TIME + "the fault sequences; another seed selects other fault kinds");
+        kinds.put(kind, NO_TIME + "the stretches; another seed selects other fault kinds");
       }
     }
     return kinds;

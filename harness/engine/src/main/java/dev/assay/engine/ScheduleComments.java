@@ -12,19 +12,11 @@ import dev.assay.core.plan.PlanCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Explains each step of a schedule in a comment, for a reader who knows only the server. */
 public final class ScheduleComments {
   private static final int WIDTH = 100;
   private static final long MILLI = 1_000_000;
-
-  /** The words of a kind's description that stand for its nodes. */
-  private static final Pattern ANY_NODES =
-      Pattern.compile(
-          "up to half of the nodes|(?<=fsync, on )one node or on all nodes|some nodes|one node"
-              + "|a node|the leader");
 
   private final List<PlannedFault> steps;
 
@@ -115,7 +107,7 @@ public final class ScheduleComments {
           .formatted(ActionNames.name(kind), nodes.isEmpty() ? "" : " on " + nodes);
     }
     FaultKind known = FaultKind.named(kind);
-    String general = known.description().split("[;]|,? and (re(start|sume)|add it) ", 2)[0];
+    String general = known.injection(nodes);
     general = Character.toLowerCase(general.charAt(0)) + general.substring(1);
     if (known.hitsClient()) {
       return general + "; choose " + ClientRole.of(step).text();
@@ -140,7 +132,7 @@ public final class ScheduleComments {
       case DISK_ERROR -> "make the disk of " + nodes + " fail";
       case DEAD_CONNECTION ->
           "silently drop the packets of one connection between %s and %s".formatted(nodes, others);
-      default -> ANY_NODES.matcher(general).replaceFirst(Matcher.quoteReplacement(nodes));
+      default -> general;
     };
   }
 

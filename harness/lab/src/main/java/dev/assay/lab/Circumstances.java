@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.engine.KnownCauses;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ public record Circumstances(List<Sighting> exits, Map<String, Sighting> violatio
     Stream<Sighting> beyond = Stream.of(Sighting.BARE).filter(_ -> all.size() > MOST_EXITS);
     Map<String, Sighting> violations = new TreeMap<>();
     for (Guarantee each : broken) {
-      Stream<String> known = each.story().stream().filter(KnownCauses::isKnownIssue);
+      Stream<String> known = each.knownIssue().stream().map(Remark::sentence);
       Stream<String> lines = Stream.concat(known, Stream.of(each.reason()));
       violations.putIfAbsent(each.name(), Sighting.of(lines, each.evidence(), history));
     }

@@ -8,6 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.TextFile;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -102,7 +103,8 @@ final class NarrowWaiversTest {
 
   @Test
   void aTextMatchesTheKnownIssueButNoOtherLineOfTheCounterexample() {
-    violate("linearizable", "stale-read", "A read of ISSUE-2.", "Known issue in store: ISSUE-1.");
+    violate("linearizable", "stale-read", "A read of ISSUE-2.");
+    broken.add(broken.removeLast().remarking(List.of(new Remark.KnownIssue("store", "ISSUE-1."))));
     assertThat(isWaivedBy("linearizable | stale-read: ISSUE-1")).isTrue();
     assertThat(isWaivedBy("linearizable | stale-read: ISSUE-2")).isFalse();
     assertThat(isWaivedBy("linearizable | lost-write: ISSUE-1")).isFalse();

@@ -80,13 +80,13 @@ public record RunMarkdown(ReportInput input, Markdown out) {
   private void known(Guarantee guarantee) {
     Map<Long, Entry> lines =
         guarantee.evidence().stream().collect(Collectors.toMap(Entry::index, Function.identity()));
-    out.line("| line | process | operation | known state |");
+    out.line("| line | who | operation | known state |");
     out.line("|---|---|---|---|");
     for (KnownThen each : guarantee.known()) {
       Entry entry = lines.get(each.line());
       out.row(
           Long.toString(each.line() + 1),
-          entry == null ? "" : Markdown.text(Wording.actor(entry.actor())),
+          entry == null ? "" : Markdown.text(entry.actor().name()),
           entry == null ? "" : Markdown.text(Wording.cut(Wording.asked(entry), LONGEST_ASKED)),
           (each.broken() ? "✕ " : "") + Markdown.text(each.text()));
     }

@@ -132,7 +132,7 @@ public final class TraceWriter {
       Entry asked = operation.invocation();
       long from = operation.start();
       long to = operation.end(runEnd);
-      int client = operation.process();
+      int client = model.names().client(operation.process());
       boolean flagged = model.flagged(operation);
       int row = rows.row("client " + client % model.rows(), from, to);
       begin("X", (flagged ? "▼ " : "") + Wording.asked(asked), rows, row, from);
@@ -145,6 +145,7 @@ public final class TraceWriter {
       json.writeStringProperty("outcome", operation.outcome().word());
       text("answer", operation.answer());
       json.writeNumberProperty("client", client);
+      json.writeNumberProperty("process", operation.process());
       text("node", Objects.toString(operation.node(), ""));
       json.writeNumberProperty("line", asked.index() + 1);
       json.writeEndObject().writeEndObject();

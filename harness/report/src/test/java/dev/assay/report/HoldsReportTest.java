@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -98,11 +98,11 @@ final class HoldsReportTest {
   @Test
   void aLostLeaseEndsWhereItsHolderLearnsOfIt() throws IOException {
     call(90, 100, 0, "acquire", null);
-    call(3_500, 3_501, 0, "work", null);
+    call(3_500, 3_501, 0, "alive", null);
     call(3_600, 3_601, 0, "release", null);
     call(3_990, 4_000, 1, "acquire", null);
-    call(5_000, 5_001, 1, "work", null);
-    call(6_490, 6_500, 1, "work", "expired");
+    call(5_000, 5_001, 1, "alive", null);
+    call(6_490, 6_500, 1, "alive", "expired");
     assertThat(text(page(new LeaseKeptChecker())))
         .contains("Client 1 got the lock l0 at 4.000 s. Without any fault, it learnt 2.5 s later")
         .contains("|lost after 2.5 s|", "|✕|")
@@ -133,8 +133,8 @@ final class HoldsReportTest {
     call(90, 100, 38, "acquire", null);
     call(990, 1_000, 39, "acquire", null);
     for (long millis = 1_010; millis < 100_000; millis += 10) {
-      call(millis, millis + 1, 38, "work", null);
-      call(millis, millis + 1, 39, "work", null);
+      call(millis, millis + 1, 38, "alive", null);
+      call(millis, millis + 1, 39, "alive", null);
       call(millis, millis + 1, (int) (millis / 10 % 30), "acquire", "held");
     }
     for (long millis = 2_000; millis < 12_000; millis += 1_000) {
@@ -171,10 +171,10 @@ final class HoldsReportTest {
 
   private void twoHolders() {
     call(990, 1_000, 0, "acquire", null);
-    call(2_000, 2_001, 0, "work", null);
+    call(2_000, 2_001, 0, "alive", null);
     call(2_700, 2_710, 41, "acquire", "held");
     call(2_990, 3_000, 41, "acquire", null);
-    call(3_400, 3_401, 0, "work", null);
+    call(3_400, 3_401, 0, "alive", null);
     call(3_600, 3_601, 0, "release", null);
   }
 
@@ -218,7 +218,7 @@ final class HoldsReportTest {
     List<Entry> history =
         IntStream.range(0, all.size()).mapToObj(i -> all.get(i).withIndex(i)).toList();
     Guarantee broken =
-        Circumstance.addedTo(checker.check(history, Limits.DEFAULT).getFirst(), history);
+        CircumstanceFinder.addedTo(checker.check(history, Limits.DEFAULT).getFirst(), history);
     assertThat(broken.verdict()).as(broken.reason()).isEqualTo(Verdict.INVALID);
     return written(
         Samples.input(

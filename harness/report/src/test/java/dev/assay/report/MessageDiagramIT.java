@@ -72,6 +72,7 @@ final class MessageDiagramIT {
         "",
         0,
         List.of(),
+        List.of(),
         List.of());
   }
 

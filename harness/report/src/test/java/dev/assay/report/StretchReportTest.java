@@ -2,7 +2,7 @@ package dev.assay.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -60,7 +60,7 @@ final class StretchReportTest {
         history,
         Verdict.INVALID,
         "Lost.",
-        List.of(Circumstance.addedTo(lost, history)),
+        List.of(CircumstanceFinder.addedTo(lost, history)),
         "",
         Map.of(),
         Map.of(),
@@ -74,7 +74,10 @@ final class StretchReportTest {
   void theSummaryHasEveryStepAndOnlyInjectedKindsOfStretches() {
     assertThat(RunMarkdown.of(input()))
         .contains(
-            "50 sequences", "under delay, pause;", "\n- Fault sequence 50 ran", "\n  - Step 16,")
+            "50 stretches",
+            "under delay, pause;",
+            "\n- Stretch 50, a series of faults, ran",
+            "\n  - Step 16,")
         .doesNotContain("omitted");
   }
 
@@ -82,9 +85,8 @@ final class StretchReportTest {
   void thePageIsBoundedAndOmitsTheDefaultTiming(@TempDir Path folder) throws IOException {
     ReportWriter.write(input(), folder.resolve("report.html"));
     assertThat(Files.readString(folder.resolve("report.html")))
-        .contains(
-            "50 sequences", "<b>n1 was paused.</b>", "Fault sequence 50, at", "200 faults farther")
+        .contains("50 stretches", "<b>n1 was paused.</b>", "Stretch 50, at", "200 faults farther")
         .contains("\"faultRows\":[\"pause\",\"pause\",\"pause\",\"pause\"]")
-        .doesNotContain("Fault sequence 1, at", "; duration 9");
+        .doesNotContain("Stretch 1, at", "; duration 9");
   }
 }

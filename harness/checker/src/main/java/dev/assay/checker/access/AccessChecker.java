@@ -66,7 +66,8 @@ public final class AccessChecker implements Checker {
     Tally tally = new Tally(NAME, TRESPASS, OVERHEARD, LOCKED_OUT, VANISHED, MISSED, TWICE);
     AccessAudit audit = new AccessAudit(tally, new HashMap<>());
     for (Entry entry : history) {
-      if (entry.type() == EntryType.EVENT && entry.actor() instanceof Actor.Client(int process)) {
+      if (entry.type() == EntryType.EVENT
+          && entry.actor() instanceof Actor.Client(int process, _)) {
         audit.of(process).events.put(entry.index(), entry);
       }
     }
@@ -108,7 +109,7 @@ public final class AccessChecker implements Checker {
 
     /** Checks an operation and returns whether it was a refused {@code pry}. */
     private boolean did(OperationRecord operation) {
-      if (!(operation.invoke().actor() instanceof Actor.Client(int process))) {
+      if (!(operation.invoke().actor() instanceof Actor.Client(int process, _))) {
         return false;
       }
       Client client = of(process);
@@ -136,7 +137,7 @@ public final class AccessChecker implements Checker {
       } else if (found.equals("nothing") && entered != null) {
         client.inside.remove(key);
         String what =
-            "did not find znode %s, which the same process had created and not deleted"
+            "did not find znode %s, which the same client had created and not deleted"
                 .formatted(key);
         note(VANISHED, what, entered, operation);
       } else if (found.equals("done") && f.equals("enter")) {
@@ -160,7 +161,7 @@ public final class AccessChecker implements Checker {
           && whole
           && notification.isEmpty()) {
         String what =
-            "changed znode %2$s, but its process, which was watching the znode, got no %1$s event"
+            "changed znode %2$s, but its client, which was watching the znode, got no %1$s event"
                 .formatted(CHANGES.get(f), key);
         note(MISSED, what, listen, operation);
       }
@@ -192,8 +193,8 @@ public final class AccessChecker implements Checker {
 
     private static Explanation notified(Entry event, String flaw) {
       String sentence =
-          "Process %s was notified of a change to znode %s, %s"
-              .formatted(event.actor(), event.key(), flaw);
+          "%s was notified of a change to znode %s, %s"
+              .formatted(event.actor().name(), event.key(), flaw);
       return Explanation.of("%s", sentence).then("%s.", sentence).showing(event);
     }
 

@@ -3,7 +3,6 @@ package dev.assay.checker.append;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
@@ -357,7 +356,7 @@ public final class AppendChecker implements Checker {
     }
 
     static String name(@Nullable Object element) {
-      return "element " + (element == null ? "null" : EntryJson.valueText(element));
+      return "element " + Words.value(element);
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.assay.checker.config;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -149,7 +148,7 @@ public final class ConfigChecker implements Checker {
     }
 
     private Explanation phantom(@Nullable OperationRecord write, Sight look) {
-      String value = EntryJson.valueText(look.value());
+      String value = Words.value(look.value());
       String what =
           write == null
               ? "no client wrote " + value
@@ -187,7 +186,7 @@ public final class ConfigChecker implements Checker {
     private static String state(Sight sight) {
       return sight.version() < 0
           ? "no value"
-          : "value %s (version %d)".formatted(EntryJson.valueText(sight.value()), sight.version());
+          : "value %s (version %d)".formatted(Words.value(sight.value()), sight.version());
     }
   }
 

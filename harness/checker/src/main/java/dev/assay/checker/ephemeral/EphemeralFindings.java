@@ -125,9 +125,9 @@ record EphemeralFindings(Terms terms) {
         };
     return Explanation.of(sentence, terms.noun(), node.id(), list, more)
         .then(
-            "Session %s (process %s) asked to %s %s; the request %s.",
-            session == null ? "of process " + own.invoke().actor() : session,
-            own.invoke().actor(),
+            "Session %s (%s) asked to %s %s; the request %s.",
+            session == null ? "of " + own.invoke().actor().name() : session,
+            own.invoke().actor().name(),
             terms.doesOwn(),
             node.id(),
             end)

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
@@ -14,6 +13,7 @@ import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,10 +69,11 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
                 Locale.ROOT,
                 "No element was lost: %,d elements were in the set at the end%s.",
                 tally.count("stable"),
-                tally
-                    .remarks("stale", "never-read", "unexpected", "duplicated")
-                    .replace("stale", "of them missed by a stale read")
-                    .replace("never-read", "more not confirmed by a read")));
+                Words.aside(
+                    tally.counted("stale", "of them missed by a stale read"),
+                    tally.counted("never-read", "more not confirmed by a read"),
+                    tally.counted("unexpected", "unexpected"),
+                    tally.counted("duplicated", "duplicated"))));
   }
 
   private static long begin(@Nullable OperationRecord operation) {
@@ -203,7 +204,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         tally.add(anomaly, 1);
         return;
       }
-      String name = EntryJson.valueText(value);
+      String name = Words.value(value);
       tally.violation(
           anomaly,
           read,
@@ -344,7 +345,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private Explanation missing(
         Element element, OperationRecord read, OperationRecord end, boolean lost) {
       boolean again = lost && !end.equals(read);
-      String name = EntryJson.valueText(element.value);
+      String name = Words.value(element.value);
       OperationRecord present = element.lastPresent;
       String last =
           ofRun

@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -14,6 +13,7 @@ import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -61,9 +61,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
               Locale.ROOT,
               "No acknowledged element was lost: %,d elements were delivered%s.",
               tally.count("delivered"),
-              tally
-                  .remarks("duplicated", "recovered", "unconfirmed")
-                  .replace("recovered", "without an acknowledged enqueue"));
+              Words.aside(
+                  tally.counted("duplicated", "duplicated"),
+                  tally.counted("recovered", "without an acknowledged enqueue"),
+                  tally.counted("unconfirmed", "unconfirmed")));
         });
   }
 
@@ -194,7 +195,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
       tally.add("recovered", Math.max(0, delivered - element.acknowledged));
       tally.add("duplicated", element.attempts == 0 ? 0 : element.taken - delivered);
       if (element.taken > 0 && element.attempts == (ofRun ? element.failed : 0)) {
-        String name = EntryJson.valueText(value);
+        String name = Words.value(value);
         String why = element.attempts == 0 ? "no client enqueued it" : "its enqueue failed";
         tally.violation(
             "unexpected",
@@ -253,7 +254,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     }
 
     private Explanation lost(Object value, Element element, int missing) {
-      String name = EntryJson.valueText(value);
+      String name = Words.value(value);
       return Explanation.of(
               "the element %s%s is lost, although its enqueue was acknowledged", name, of)
           .then("The element %s was in the queue after %s.", name, element.enqueue)

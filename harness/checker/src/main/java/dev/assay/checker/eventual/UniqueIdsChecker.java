@@ -4,7 +4,6 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
@@ -13,6 +12,7 @@ import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
+import dev.assay.checker.verdict.Words;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ public final class UniqueIdsChecker implements Checker {
         tally.violation(
             "duplicated",
             Earliest.index(earlier, operation),
-            () -> twice(EntryJson.valueText(id) + of, earlier, operation));
+            () -> twice(Words.value(id) + of, earlier, operation));
       }
     }
     tally.add("attempted", operations.size());

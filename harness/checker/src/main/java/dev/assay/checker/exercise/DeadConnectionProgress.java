@@ -184,8 +184,8 @@ final class DeadConnectionProgress {
                 "From %s on, no other fault affected %s.",
                 period.from.moment(), and(period.healthy))
             .then(
-                "However, from %d ms on, %s answered none of %d operations.",
-                from / MILLI, and(silent), asked.size())
+                "However, from %s on, %s answered none of %d operations.",
+                Entry.moment(from), and(silent), asked.size())
             .thenIf(
                 !open.isEmpty(),
                 "Without a shorter timeout of the server's own, Linux gives such a connection up"

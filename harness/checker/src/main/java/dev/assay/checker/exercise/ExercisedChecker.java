@@ -56,7 +56,7 @@ public final class ExercisedChecker implements Checker {
     Map<String, String> leftOut = LeftOutFaults.of(recorded, RecordedFault.faults(history));
     gaps.addAll(faultGaps(history, recorded, leftOut, notes));
     Rivals.gap(history).ifPresent(gaps::add);
-    Optional<String> missed = missedTraffic(history, faults);
+    Optional<Entry> missed = missedTraffic(history, faults);
     boolean complete = gaps.isEmpty() && missed.isEmpty();
     Guarantee result =
         complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
@@ -244,7 +244,7 @@ public final class ExercisedChecker implements Checker {
   }
 
   /** A bypass spoils the whole run; idle links do so only if a fault kind stayed unproven. */
-  private static Optional<String> missedTraffic(List<Entry> history, List<FaultTally> faults) {
+  private static Optional<Entry> missedTraffic(List<Entry> history, List<FaultTally> faults) {
     List<String> unproven =
         faults.stream().filter(fault -> fault.proven() == 0).map(FaultTally::kind).toList();
     List<Entry> lines =
@@ -252,17 +252,17 @@ public final class ExercisedChecker implements Checker {
     return Stream.concat(
             lines.stream().filter(line -> Events.fields(line).containsKey(Events.BYPASS)),
             lines.stream().filter(line -> unproven.contains(line.f())))
-        .findFirst()
-        .flatMap(MissedTraffic::in);
+        .findFirst();
   }
 
   /** The reason is the cause if known, or else the first gap; the explanation lists all gaps. */
-  private static Guarantee unknown(List<String> gaps, Optional<String> missed) {
+  private static Guarantee unknown(List<String> gaps, Optional<Entry> missed) {
     Map<String, Object> details = new TreeMap<>(Map.of("gaps", List.copyOf(gaps)));
-    missed.ifPresent(cause -> details.put(MissedTraffic.DETAIL, cause));
+    missed.map(MissedTraffic::details).ifPresent(details::putAll);
     int more = gaps.size() - 1;
     String others = more == 0 ? "" : " (and " + count(more, "more reason", "more reasons") + ")";
-    String reason = missed.orElseGet(() -> Words.sentence(gaps.getFirst() + others));
+    String reason =
+        missed.flatMap(MissedTraffic::in).orElseGet(() -> Words.sentence(gaps.getFirst() + others));
     List<String> story = gaps.stream().map(Words::sentence).toList();
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, story, List.of(), details);
   }

@@ -21,9 +21,6 @@ public final class GapExcuses {
   /** The detail of an unknown result that holds the gap which could explain it. */
   public static final String DETAIL = "gap";
 
-  /** Follows the violation in the reason of such a result, and precedes the gaps. */
-  public static final String EXCUSE = "A gap of --cluster virtual could explain that: ";
-
   private static final int NAMED_GAPS = 3;
   private static final Set<String> RELEVANT =
       Set.of(Events.GAP, Events.STARTED, Events.DIED, Events.CRASH, Events.NOT_STARTED);
@@ -145,10 +142,10 @@ public final class GapExcuses {
     List<String> texts = MetGap.all(causes).stream().map(MetGap::text).toList();
     int named = Math.min(NAMED_GAPS, texts.size());
     String reason =
-        "%s %s%s%s. Use --cluster namespace for a verdict."
+        ("%s A gap of --cluster virtual could explain that: %s%s. Use --cluster namespace for a"
+                + " verdict.")
             .formatted(
                 failure,
-                EXCUSE,
                 String.join("; ", texts.subList(0, named)),
                 named < texts.size() ? " (and " + (texts.size() - named) + " more)" : "");
     return new Guarantee(

@@ -26,8 +26,6 @@ import java.util.stream.Collectors;
  * start and of each previous answer; otherwise the anomaly is {@code no-progress}.
  */
 final class MajorityProgress {
-  private static final String NOT_TESTED =
-      "Not tested: no fault removed a minority while the majority was healthy.";
 
   private final long failoverMillis;
   private final AnsweredOperations answers;
@@ -98,8 +96,8 @@ final class MajorityProgress {
     return Explanation.of("%s", stall)
         .then("From %s on, only these links were cut: %s.", silence.window().from().moment(), links)
         .then(
-            "From %d ms on, clients invoked %d operations, and none was answered in time.",
-            from / NANOS_PER_MILLI, asked.size())
+            "From %s on, clients invoked %d operations, and none was answered in time.",
+            Entry.moment(from), asked.size())
         .showing(silence.window().from())
         .showing(asked.getFirst())
         .invalid(NAME, "no-progress")
@@ -114,12 +112,10 @@ final class MajorityProgress {
         ("a minority was removed for %d ms, but a node of the majority may still have been"
                 + " recovering from an earlier fault (it had not answered a client since).")
             .formatted(millis);
-    return Guarantee.valid(
-        NAME,
-        valid.reason().equals(NOT_TESTED)
-            ? "Not tested: " + unchecked
-            : valid.reason() + " Not checked: " + unchecked,
-        details);
+    boolean anyWindow = valid.details().containsKey("faults");
+    return anyWindow
+        ? Guarantee.valid(NAME, valid.reason() + " Not checked: " + unchecked, details)
+        : Guarantee.notTested(NAME, unchecked, details);
   }
 
   private Guarantee checkWindows(List<Window> windows) {
@@ -136,14 +132,16 @@ final class MajorityProgress {
     }
     List<Long> lengths = silences.windowMillis();
     if (lengths.isEmpty()) {
-      return Guarantee.valid(NAME, NOT_TESTED, Map.of());
+      return Guarantee.notTested(
+          NAME, "no fault removed a minority while the majority was healthy.", Map.of());
     }
     Map<String, Object> details = new TreeMap<>(Map.of("failoverMillis", failoverMillis));
     details.put("millis", silences.slowestMillis());
     details.put("judged", (long) silences.servedWindows());
     details.put("faults", (long) lengths.size());
     details.put("longestMillis", Collections.max(lengths));
-    return Guarantee.valid(NAME, reason(silences), details);
+    return Guarantee.valid(NAME, reason(silences), details)
+        .untestedIf(silences.servedWindows() == 0);
   }
 
   private Guarantee excused(Guarantee stall, Silence silence) {
@@ -198,12 +196,12 @@ final class MajorityProgress {
             List.of(
                 "Only %s were healthy from %s on, during the %s."
                     .formatted(majority, window.from().moment(), faults),
-                "Then their clients invoked %d %s within %d ms, starting at %d ms."
+                "Then their clients invoked %d %s within %d ms, starting at %s."
                     .formatted(
                         asked.size(),
                         asked.size() == 1 ? "operation" : "operations",
                         failoverMillis,
-                        from / NANOS_PER_MILLI),
+                        Entry.moment(from)),
                 "However, none of these operations was answered in that time."),
             evidence)
         .followedBy(errors(asked))

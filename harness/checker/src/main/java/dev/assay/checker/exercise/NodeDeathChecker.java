@@ -54,10 +54,10 @@ public final class NodeDeathChecker implements Checker {
 
   private static String sentence(Entry death) {
     Object detail = Events.fields(death).get("detail");
-    return "Node %s died at %d ms although no fault killed it%s%s."
+    return "Node %s died at %s although no fault killed it%s%s."
         .formatted(
             death.actor(),
-            death.time() / 1_000_000,
+            death.moment(),
             detail == null || detail.toString().isBlank() ? "" : " (" + detail + ")",
             ExitReport.of(death)
                 .map(ExitReport::cause)

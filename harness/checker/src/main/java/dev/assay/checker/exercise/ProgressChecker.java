@@ -61,19 +61,17 @@ public final class ProgressChecker implements Checker {
       return others.verdict() == Verdict.VALID ? core : others;
     }
     if (failover == 0) {
-      return Guarantee.valid(
-          NAME,
-          "Not tested: the system does not guarantee failover.",
-          Map.of("failoverMillis", 0L));
+      return Guarantee.notTested(
+          NAME, "the system does not guarantee failover.", Map.of("failoverMillis", 0L));
     }
     if (failover < 0 && Events.run(history).containsKey(Events.LEASE) && Events.ours(history)) {
-      return Guarantee.valid(
-          NAME, "Not tested: clients that wait for a lock cannot show a failover.", Map.of());
+      return Guarantee.notTested(
+          NAME, "clients that wait for a lock cannot show a failover.", Map.of());
     }
     return failover < 0
-        ? Guarantee.valid(
+        ? Guarantee.notTested(
             NAME,
-            "Not tested: the history records no time limit for a majority to serve after a fault.",
+            "the history records no time limit for a majority to serve after a fault.",
             Map.of())
         : MajorityProgress.check(history, faults, failover);
   }

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 public final class RecoveryChecker implements Checker {
   private static final String NAME = "recovers";
   private static final String ANOMALY = "no-recovery";
-  private static final String NO_FAULT = Guarantee.NOT_TESTED + "no fault was injected.";
+  private static final String NO_FAULT = "no fault was injected.";
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
@@ -59,8 +59,11 @@ public final class RecoveryChecker implements Checker {
     String reason =
         "The system served again %d ms after everything was healed%s."
             .formatted(slowest, Events.ours(history) ? "" : ", judging only by its responses");
+    Map<String, Object> details = Map.of("millis", slowest);
     return List.of(
-        Guarantee.valid(NAME, isFaultless(history) ? NO_FAULT : reason, Map.of("millis", slowest)));
+        isFaultless(history)
+            ? Guarantee.notTested(NAME, NO_FAULT, details)
+            : Guarantee.valid(NAME, reason, details));
   }
 
   private static boolean isFaultless(List<Entry> history) {
@@ -79,7 +82,7 @@ public final class RecoveryChecker implements Checker {
 
   private static Guarantee neverHealed(List<Entry> history) {
     return isFaultless(history)
-        ? Guarantee.valid(NAME, NO_FAULT, Map.of())
+        ? Guarantee.notTested(NAME, NO_FAULT, Map.of())
         : Guarantee.unknown(NAME, "The history does not record when all faults were healed.");
   }
 
@@ -142,11 +145,11 @@ public final class RecoveryChecker implements Checker {
     List<Entry> evidence = new ArrayList<>(down.values());
     down.forEach((node, death) ->
         story.add(
-            "The process of %s ended at %d ms (%s) and never ran again."
-                .formatted(node, atMillis(death), Events.fields(death).get("detail"))));
+            "The process of %s ended at %s (%s) and never ran again."
+                .formatted(node, death.moment(), Events.fields(death).get("detail"))));
     Entry start = clockStart(history, healed);
     evidence.add(start);
-    story.add("Everything was healed at %d ms.".formatted(atMillis(start)));
+    story.add("Everything was healed at %s.".formatted(start.moment()));
     Map<String, String> silent = lastAnswers(history);
     Optional<String> leaders = LastRoles.problem(history, silent).filter(_ -> dead.isEmpty());
     story.add(
@@ -223,7 +226,7 @@ public final class RecoveryChecker implements Checker {
             "The system took %d ms to serve again after everything was healed; the declared limit"
                 + " is %d ms",
             took, declared)
-        .then("Everything was healed at %d ms.", atMillis(start))
+        .then("Everything was healed at %s.", start.moment())
         .then("Then the system had %d ms to serve again.", declared)
         .then("However, it served again only after %d ms.", took)
         .known(start, "service is due within %d ms", declared)
@@ -255,10 +258,6 @@ public final class RecoveryChecker implements Checker {
         .forEach(event -> sentences.addAll(ErrorCounts.ofEvent(event).sentences("recovery probe")));
     operations.sentences("operation").forEach(each -> sentences.add("After the heal, " + each));
     return sentences;
-  }
-
-  private static long atMillis(Entry entry) {
-    return entry.time() / 1_000_000;
   }
 
   private static long deadlineMillis(Entry healed) {

@@ -44,7 +44,7 @@ public record StretchPace(
             Locale.ROOT,
             "%,d %s of faults and %,d %s in %.1f s",
             stretches,
-            stretches == 1 ? "sequence" : "sequences",
+            stretches == 1 ? "stretch" : "stretches",
             elections,
             elections == 1 ? "election" : "elections",
             millis / 1e3)

@@ -7,31 +7,18 @@ import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Circumstance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a stretch: a heading, and then one line for each fault, heal and election. */
-public final class StretchSteps {
-  /** The second form is in the verdicts of releases up to 1.0. */
-  private static final Pattern HEADING =
-      Pattern.compile("Fault sequence \\d+ ran|Stretch \\d+, a chain of faults");
-
-  private static final Pattern STEP = Pattern.compile("Step \\d+, at ");
-
-  /** A step's time and what happened, without its delay and the waits that follow. */
-  static final Pattern PARTS =
-      Pattern.compile(
-          "Step \\d+, at (?<at>\\d+\\.\\d+) ms: (?:\\d+ ms later, )?(?<text>.*?)\\.(?: Assay then"
-              + " .*)?");
-
-  private static final String WAITED = "waited for ";
+/** Describes a stretch: a heading, and then one step for each fault, heal and election. */
+final class StretchSteps {
   private static final Pattern AMOUNT = Pattern.compile("(writes|messages|time|tail):(\\d{1,15})");
   private static final String ELECTION_CUE = "leader";
   private static final String CUT_SHORT = "cut short";
@@ -40,7 +27,7 @@ public final class StretchSteps {
   /** A step that follows an election this soon also states its delay. */
   private static final long SOON_NANOS = 100_000_000;
 
-  private final List<String> lines = new ArrayList<>();
+  private final List<Circumstance> lines = new ArrayList<>();
 
   /** The actions during which no fault began or ended. Each is one step, at its start. */
   private final Set<RecordedFault> uninterrupted = new HashSet<>();
@@ -56,17 +43,8 @@ public final class StretchSteps {
 
   private StretchSteps() {}
 
-  public static boolean isHeading(String line) {
-    return HEADING.matcher(line).lookingAt();
-  }
-
-  /** Whether a line of an explanation is the heading or a step of a stretch. */
-  public static boolean includes(String line) {
-    return isHeading(line) || STEP.matcher(line).lookingAt();
-  }
-
   /** Leaves out the steps after {@code lastLine}, which cannot have caused the violation. */
-  static List<String> of(RecordedStretch stretch, List<Entry> history, long lastLine) {
+  static List<Circumstance> of(RecordedStretch stretch, List<Entry> history, long lastLine) {
     StretchSteps text = new StretchSteps();
     List<Step> steps = new ArrayList<>();
     for (RecordedFault fault : stretch.faults()) {
@@ -83,9 +61,7 @@ public final class StretchSteps {
       }
     }
     steps.sort(Comparator.comparingLong(Step::nanos).thenComparingLong(it -> it.line.index()));
-    text.lines.add(
-        "Fault sequence %d ran around the violation, which may not need all of its steps."
-            .formatted(stretch.number()));
+    text.lines.add(new Circumstance.Stretch(stretch.number(), List.of()));
     text.findUninterrupted(steps);
     text.write(steps, cues(steps, cutShortNanos(history)), lastLine);
     return text.lines;
@@ -169,28 +145,33 @@ public final class StretchSteps {
         continue;
       }
       addWaits(waits);
-      String start =
-          String.format(Locale.ROOT, "Step %d, at %.1f ms: ", lines.size(), step.nanos / 1e6);
       if (lines.size() > MOST_STEPS) {
-        lines.add(start + "see history.jsonl for this step and the later ones.");
+        add(step, -1, "see history.jsonl for this step and the later ones");
         return;
       }
       long delay =
           previous != null && previous.fault == null ? step.nanos - previous.nanos : SOON_NANOS;
-      String soon = delay < SOON_NANOS ? Math.ceilDiv(delay, 1_000_000) + " ms later, " : "";
       said = happened(step);
-      lines.add(start + soon + said + ".");
+      add(step, delay < SOON_NANOS ? Math.ceilDiv(delay, 1_000_000) : -1, said);
       previous = step;
     }
     addWaits(waits);
   }
 
+  private void add(Step step, long delayMillis, String what) {
+    lines.add(new Circumstance.Step(lines.size(), step.nanos, delayMillis, what, List.of()));
+  }
+
+  /** Gives the waits to the latest step, or to the heading. */
   private void addWaits(List<String> waits) {
     List<String> done = done(waits);
-    if (!done.isEmpty()) {
-      String lead = lines.size() == 1 ? " First, Assay " : " Assay then ";
-      lines.add(lines.removeLast() + lead + list(done) + ".");
-    }
+    lines.add(
+        switch (lines.removeLast()) {
+          case Circumstance.Step(int number, long nanos, long delay, String what, _) ->
+              new Circumstance.Step(number, nanos, delay, what, done);
+          case Circumstance.Stretch(long number, _) -> new Circumstance.Stretch(number, done);
+          case Circumstance other -> other;
+        });
     waits.clear();
   }
 
@@ -211,11 +192,14 @@ public final class StretchSteps {
       }
     }
     List<String> texts = new ArrayList<>();
-    for (String text : merged.stream().map(this::cue).toList()) {
-      boolean waitsOn =
-          !texts.isEmpty() && texts.getLast().startsWith(WAITED) && text.startsWith(WAITED);
+    boolean waiting = false;
+    for (String cue : merged) {
+      String awaited = awaited(cue);
       texts.add(
-          waitsOn ? texts.removeLast() + " and then for " + text.substring(WAITED.length()) : text);
+          waiting && !awaited.isEmpty()
+              ? texts.removeLast() + " and then for " + awaited
+              : cue(cue));
+      waiting = !awaited.isEmpty();
     }
     return texts;
   }
@@ -307,40 +291,45 @@ public final class StretchSteps {
             .toList());
   }
 
-  /**
-   * Empty for a cue that only prepares others, or asks for nothing. A wait may have ended at its
-   * deadline.
-   */
+  /** Empty for a cue that only prepares others, or asks for nothing. */
   private String cue(String cue) {
     String number = cue.substring(cue.indexOf(':') + 1);
     if (number.equals("0") && AMOUNT.matcher(cue).matches()) {
       return "";
     }
-    return switch (cue.replaceFirst(":.*", "")) {
-      case ELECTION_CUE -> "waited for a leader";
-      case CUT_SHORT -> "ended the sequence early";
-      case "resent" -> "waited for the leader to send its entries again";
-      case "campaign" -> "waited for the followers to campaign";
-      case "messages" -> "waited for " + count(number, "message") + " between nodes";
-      case "time" -> "waited for " + number + " % of the time that an election takes";
-      case "writes" -> "waited for " + count(number, "acknowledged write");
+    return switch (cue.split(":", 2)[0]) {
+      case CUT_SHORT -> "ended the stretch early";
       case "tail" ->
           "tried " + count(number, "write") + " on " + (leader.isEmpty() ? "the leader" : leader);
-      case "reads" -> "waited for reads from the leader";
-      case "check" -> "waited for reads from all reachable nodes";
-      case "settle" -> "waited for the whole cluster to serve";
       case "idle" -> "held the clients back";
       case "readonly" -> "allowed only reads";
       case "usual" -> "allowed all operations";
       case "burst" -> "started a burst of writes";
       case FaultFields.SWEEP -> "read all keys from the leader";
       case "compaction" -> "wrote until a node replaced a file";
-      case "acted" -> "waited for the actions to end";
-      case "changed" -> "waited for the change of members";
-      case "answers" -> "waited for the open writes to complete";
-      case "reconnect" -> "waited for the cluster to serve again";
       case "rename", "disk", "watch", "keys", "lag", "event", "hit", "patient" -> "";
-      default -> "waited for " + cue;
+      default -> "waited for " + (awaited(cue).isEmpty() ? cue : awaited(cue));
+    };
+  }
+
+  /** What a cue waits for, or empty if it is no wait. A wait may have ended at its deadline. */
+  private static String awaited(String cue) {
+    String number = cue.substring(cue.indexOf(':') + 1);
+    return switch (cue.split(":", 2)[0]) {
+      case ELECTION_CUE -> "a leader";
+      case "resent" -> "the leader to send its entries again";
+      case "campaign" -> "the followers to campaign";
+      case "messages" -> count(number, "message") + " between nodes";
+      case "time" -> number + " % of the time that an election takes";
+      case "writes" -> count(number, "acknowledged write");
+      case "reads" -> "reads from the leader";
+      case "check" -> "reads from all reachable nodes";
+      case "settle" -> "the whole cluster to serve";
+      case "acted" -> "the actions to end";
+      case "changed" -> "the change of members";
+      case "answers" -> "the open writes to complete";
+      case "reconnect" -> "the cluster to serve again";
+      default -> "";
     };
   }
 

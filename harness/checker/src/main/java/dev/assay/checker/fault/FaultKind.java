@@ -57,7 +57,7 @@ public enum FaultKind {
       "Cut one node off from the others",
       on(NETWORK).action("cut").effect(CUTS).leastNodes(2).hits(SPLIT).with(TRIGGERED)),
   PARTITION_LEADER(
-      "Cut the leader off from the others",
+      Phrase.of("Cut {nodes} off from the others", "the leader"),
       on(NETWORK).action("cut").effect(CUTS).leastNodes(2).hits(SPLIT_LEADER)),
   PARTITION_RING(
       "Cut links so that each node reaches a different majority",
@@ -75,7 +75,8 @@ public enum FaultKind {
       "Split the cluster into two halves, with one bridge node that reaches both",
       on(NETWORK).action("cut").effect(CUTS).leastNodes(3).hits(BRIDGE)),
   ISOLATE_CLIENTS(
-      "Cut clients off from some nodes; the nodes still reach each other",
+      Phrase.of("Cut clients off from {nodes}", "some nodes")
+          .then("; the nodes still reach each other"),
       on(NETWORK)
           .action("cut")
           .effect(CUTS)
@@ -83,121 +84,144 @@ public enum FaultKind {
           .draws(Parameters::minority)
           .with(NEEDS_CLIENTS)),
   DELAY(
-      "Delay all traffic to and from some nodes", on(NETWORK).hits(LINKS).draws(Parameters::delay)),
+      Phrase.of("Delay all traffic to and from {nodes}", "some nodes"),
+      on(NETWORK).hits(LINKS).draws(Parameters::delay)),
   LOSS(
-      "Drop packets to and from some nodes, so that TCP retransmits and connections break",
+      Phrase.of(
+          "Drop packets to and from {nodes}, so that TCP retransmits and connections break",
+          "some nodes"),
       on(NETWORK).hits(LINKS).draws(Parameters::loss)),
   BANDWIDTH(
-      "Limit the links of some nodes to a few kilobytes per second",
+      Phrase.of("Limit the links of {nodes} to a few kilobytes per second", "some nodes"),
       on(NETWORK).hits(LINKS).draws(Parameters::bandwidth)),
   RESET(
-      "Reset all connections of some nodes",
+      Phrase.of("Reset all connections of {nodes}", "some nodes"),
       on(NETWORK).hits(LINKS).draws(Parameters::any).with(RETRIED, MOMENTARY, NEEDS_CLIENTS)),
   KILL(
-      "Kill some nodes with SIGKILL, and restart them later",
+      Phrase.of("Kill {nodes} with SIGKILL", "some nodes").then(", and restart them later"),
       on(PROCESS).effect(STOPS).draws(Parameters::processes).with(RESTARTS, TRIGGERED)),
   KILL_LEADER(
-      "Kill the leader with SIGKILL, and restart it later",
+      Phrase.of("Kill {nodes} with SIGKILL", "the leader").then(", and restart it later"),
       on(PROCESS).action("kill").effect(STOPS).hits(LEADER).with(RESTARTS)),
   KILL_ALL(
-      "Kill all nodes at once with SIGKILL, and restart them later",
+      Phrase.of("Kill all nodes at once with SIGKILL").then(", and restart them later"),
       on(PROCESS).action("kill").effect(STOPS).hits(ALL).with(RESTARTS)),
   RESTART(
-      "Kill some nodes with SIGKILL, and restart them soon after",
+      Phrase.of("Kill {nodes} with SIGKILL", "some nodes").then(", and restart them soon after"),
       on(PROCESS).action("kill").draws(Parameters::processesOrLeader).with(RESTARTS, BRIEF)),
   STOP(
-      "Stop some nodes with SIGTERM, and restart them later",
+      Phrase.of("Stop {nodes} with SIGTERM", "some nodes").then(", and restart them later"),
       on(PROCESS).effect(STOPS).draws(Parameters::processesOrLeader).with(RESTARTS)),
   ROLLING_RESTART(
-      "Kill and restart each node in turn",
+      Phrase.of("Kill").then(" and restart each node in turn"),
       on(PROCESS).action("kill").effect(UNSETTLES).leastNodes(2).hits(EACH).with(RESTARTS)),
   PAUSE(
-      "Pause some nodes with SIGSTOP, and resume them later",
+      Phrase.of("Pause {nodes} with SIGSTOP", "some nodes").then(", and resume them later"),
       on(PROCESS).effect(STOPS).draws(Parameters::processes).with(TRIGGERED)),
   PAUSE_LEADER(
-      "Pause the leader with SIGSTOP, and resume it later",
+      Phrase.of("Pause {nodes} with SIGSTOP", "the leader").then(", and resume it later"),
       on(PROCESS).action("pause").effect(STOPS).hits(LEADER)),
   POWER_LOSS(
       "Kill nodes during an fsync, and discard some or all of their unsynced writes",
       on(PROCESS).effect(STOPS).draws(Parameters::powerLoss).with(RESTARTS, TRIGGERED, IN_DISK)),
   UPGRADE(
-      "Upgrade the nodes to the next version of the server, one node at a time",
+      Phrase.of(
+          "Upgrade the nodes to the next version of the server, {nodes} at a time", "one node"),
       on(PROCESS).effect(UNSETTLES).leastNodes(3).hits(EACH).with(RESTARTS, ONCE, ALL_ONLY)),
   MEMBERSHIP(
-      "Remove a node from the cluster, delete its data, and add it again as a new member",
+      Phrase.of("Remove {nodes} from the cluster, delete its data", "a node")
+          .then(", and add it again as a new member"),
       on(PROCESS).effect(UNSETTLES).leastNodes(3).with(ALL_ONLY)),
   CORE(
-      "Kill nodes until only a bare majority is left; that majority must keep serving",
+      Phrase.of("Kill nodes until only a bare majority is left")
+          .then("; that majority must keep serving"),
       on(PROCESS)
           .action("kill")
           .effect(STOPS)
           .leastNodes(3)
           .draws(Parameters::core)
           .with(RESTARTS, NAMED_ONLY)),
-  CPU("Limit some nodes to a small share of one CPU core", on(RESOURCES).draws(Parameters::cpu)),
+  CPU(
+      Phrase.of("Limit {nodes} to a small share of one CPU core", "some nodes"),
+      on(RESOURCES).draws(Parameters::cpu)),
   MEMORY(
-      "Limit the memory of some nodes to between 50% and 100% of what they currently use",
+      Phrase.of(
+          "Limit the memory of {nodes} to between 50% and 100% of what they currently use",
+          "some nodes"),
       on(RESOURCES).draws(Parameters::memory).with(MAY_CRASH)),
   DISK_SLOW(
       "Add 100 to 500 ms to every fsync, on one node or on all nodes",
       on(DISK).draws(Parameters::slowDisk).with(AT_DISK_CALL)),
   DISK_FULL(
-      "Make the disk writes of some nodes fail, as if the disk were full",
+      Phrase.of("Make the disk writes of {nodes} fail, as if the disk were full", "some nodes"),
       on(DISK).draws(Parameters::minority)),
   DISK_READONLY(
-      "Make the disk writes of some nodes fail, as if the disk were read-only",
+      Phrase.of(
+          "Make the disk writes of {nodes} fail, as if the disk were read-only", "some nodes"),
       on(DISK).draws(Parameters::minority)),
   DISK_ERROR(
       "Make one node's next disk write or fsync fail, once",
       on(DISK).draws(Parameters::diskError).with(AT_DISK_CALL)),
   BIT_FLIP(
-      "Stop a node, flip a bit in its log or snapshot, and restart it",
+      Phrase.of("Stop {nodes}, flip a bit in its log or snapshot", "a node")
+          .then(", and restart it"),
       on(DISK).draws(Parameters::bitFlip).with(RESTARTS, RETRIED)),
   TRUNCATE(
-      "Stop a node, truncate its log or snapshot, and restart it",
+      Phrase.of("Stop {nodes}, truncate its log or snapshot", "a node").then(", and restart it"),
       on(DISK).draws(Parameters::position).with(RESTARTS, RETRIED)),
   CLOCK_JUMP(
-      "Shift the wall clocks of some nodes by up to an hour",
+      Phrase.of("Shift the wall clocks of {nodes} by up to an hour", "some nodes"),
       on(CLOCK).draws(Parameters::clockJump)),
   CLOCK_SKEW(
-      "Shift the wall clocks of some nodes by up to 5 seconds",
+      Phrase.of("Shift the wall clocks of {nodes} by up to 5 seconds", "some nodes"),
       on(CLOCK).draws(Parameters::clockSkew)),
   CLOCK_DRIFT(
-      "Make the clocks of some nodes run up to 10% fast or slow",
+      Phrase.of("Make the clocks of {nodes} run up to 10% fast or slow", "some nodes"),
       on(CLOCK).draws(Parameters::drift)),
   RING_CHANGE(
-      "Remove one ensemble from a sharded service (a ring), and add it again; needs --ensembles",
+      Phrase.of("Remove one ensemble from a sharded service (a ring)")
+          .then(", and add it again; needs --ensembles"),
       on(RING).effect(UNSETTLES).hits(EACH).with(NAMED_ONLY)),
   CLOCK_RATE(
-      "Make the monotonic clocks of some nodes run fast or slow, within the claimed drift",
+      Phrase.of(
+          "Make the monotonic clocks of {nodes} run fast or slow, within the claimed drift",
+          "some nodes"),
       on(CLOCK).draws(Parameters::claimedDrift).with(ALL_ONLY)),
   DATAGRAMS(
       "Duplicate and reorder UDP datagrams between all nodes, and deliver some seconds late",
       on(NETWORK).leastNodes(2).hits(Target.PEER_LINKS).with(ALL_ONLY)),
   ACTION(
-      "Run the system's maintenance actions, such as a compaction; action-NAME selects one",
+      Phrase.of("Run the system's maintenance actions, such as a compaction")
+          .then("; action-NAME selects one"),
       on(Track.ACTIONS).draws(Parameters::action).with(ALL_ONLY)),
   HOLD_THREAD(
-      "Hold one thread of a node at a system call for up to 5 seconds, while its others run",
+      Phrase.of(
+          "Hold one thread of {nodes} at a system call for up to 5 seconds, while its others run",
+          "a node"),
       on(RESOURCES).draws(HeldCalls::draw).with(ALL_ONLY)),
   DEAD_CONNECTION(
       "Silently drop all packets of one TCP connection between nodes, while new connections work",
       on(NETWORK).leastNodes(2).hits(SPLIT).with(ALL_ONLY)),
   DISK_WIPE(
-      "Kill a node, delete all its data, and restart it later",
+      Phrase.of("Kill {nodes}, delete all its data", "a node").then(", and restart it later"),
       on(PROCESS).effect(STOPS).leastNodes(3).with(RESTARTS, CLAIMED, ALL_ONLY)),
   DISK_ROLLBACK(
-      "Kill a node, replace its data with an older copy, and restart it later",
+      Phrase.of("Kill {nodes}, replace its data with an older copy", "a node")
+          .then(", and restart it later"),
       on(PROCESS)
           .effect(STOPS)
           .leastNodes(3)
           .draws(Parameters::age)
           .with(RESTARTS, CLAIMED, ALL_ONLY)),
   LATE_REQUEST(
-      "Hold one client's request to some nodes back, and deliver it after the client's retry",
+      Phrase.of(
+          "Hold one client's request to {nodes} back, and deliver it after the client's retry",
+          "some nodes"),
       on(NETWORK).hits(CLIENT_LINKS).draws(Parameters::every).with(NAMED_ONLY)),
-  CLIENT_PAUSE("Pause a client's program with SIGSTOP, and resume it later", ofClient()),
-  CLIENT_KILL("Kill a client's program with SIGKILL, and restart it later", ofClient()),
+  CLIENT_PAUSE(
+      Phrase.of("Pause a client's program with SIGSTOP").then(", and resume it later"), ofClient()),
+  CLIENT_KILL(
+      Phrase.of("Kill a client's program with SIGKILL").then(", and restart it later"), ofClient()),
   CLIENT_CUT("Silently drop all packets of a client", ofClient()),
   CLIENT_RESET("Reset all connections of a client", ofClient()),
   CLIENT_DELAY("Delay the replies to a client", ofClient().draws(Parameters::replyDelay)),
@@ -210,11 +234,15 @@ public enum FaultKind {
   public static final List<String> GROUPS = FaultNames.groups();
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final String description;
+  private final Phrase phrase;
   private final Definition definition;
 
   FaultKind(String description, Definition definition) {
-    this.description = description;
+    this(Phrase.of(description), definition);
+  }
+
+  FaultKind(Phrase phrase, Definition definition) {
+    this.phrase = phrase;
     this.definition = definition;
   }
 
@@ -366,7 +394,12 @@ public enum FaultKind {
 
   /** One line for {@code assay list faults} and the manual. */
   public String description() {
-    return description;
+    return phrase.description();
+  }
+
+  /** What it does to these nodes, or to any if {@code nodes} is empty, without how it ends. */
+  public String injection(String nodes) {
+    return phrase.injection(nodes);
   }
 
   void draw(Parameters parameters) {

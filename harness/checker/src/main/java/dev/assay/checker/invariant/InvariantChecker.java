@@ -161,6 +161,7 @@ public final class InvariantChecker implements Checker {
     Map<String, Object> compared = new TreeMap<>();
     rules.forEach(rule -> compared.put(rule.claim(), rule.compared));
     return Guarantee.valid(
-        ClaimedInvariants.NAME, reason, Map.of("states", states + roles, "compared", compared));
+            ClaimedInvariants.NAME, reason, Map.of("states", states + roles, "compared", compared))
+        .untestedIf(!untested.isEmpty() && untested.size() == rules.size());
   }
 }

@@ -2,7 +2,7 @@ package dev.assay.checker.judge;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.MetGap;
@@ -53,7 +53,7 @@ public final class Judge {
     for (Checker checker : checkers) {
       ask(checker, checked, limits).stream()
           .map(each -> MissingAtEnd.addedTo(each, checked))
-          .forEach(each -> guarantees.add(Circumstance.addedTo(each, checked)));
+          .forEach(each -> guarantees.add(CircumstanceFinder.addedTo(each, checked)));
     }
     if (overrun != null) {
       // Of a run that was cut short, only a violation says something.

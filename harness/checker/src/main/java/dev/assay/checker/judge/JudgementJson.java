@@ -10,6 +10,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark.KnownIssue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class JudgementJson {
       @JsonInclude(Include.NON_EMPTY) String anomaly,
       String reason,
       @JsonInclude(Include.NON_EMPTY) List<String> story,
+      @Nullable KnownIssue knownIssue,
       @JsonInclude(Include.NON_EMPTY) List<Verbatim> evidence,
       @JsonInclude(Include.NON_EMPTY) List<Known> known,
       @Nullable Verbatim details,
@@ -65,6 +67,7 @@ public final class JudgementJson {
           each.anomaly(),
           each.reason(),
           each.story(),
+          each.knownIssue().orElse(null),
           each.evidence().stream().map(line -> new Verbatim(EntryJson.toMap(line))).toList(),
           each.known().stream().map(at -> new Known(at.broken(), at.line(), at.text())).toList(),
           each.details().isEmpty() ? null : new Verbatim(each.details()),

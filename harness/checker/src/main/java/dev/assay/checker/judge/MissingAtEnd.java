@@ -4,7 +4,6 @@ import static dev.assay.checker.verdict.AnomalyNames.MISSING_AT_END;
 
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -146,20 +145,20 @@ final class MissingAtEnd {
         shown.isPresent()
             ? "%s (%s)%s".formatted(title, MISSING_AT_END, sentence)
             : "%s Also %s%s".formatted(result.reason(), MISSING_AT_END, sentence);
-    List<String> story = new ArrayList<>(result.story());
-    shown.map(MissingAtEnd::lastRead).ifPresent(it -> story.add(result.proofLength(), it));
+    List<String> proof = new ArrayList<>(result.proof());
+    shown.map(MissingAtEnd::lastRead).ifPresent(proof::add);
     Guarantee renamed =
         new Guarantee(
             result.name(),
             Verdict.INVALID,
             anomaly,
             reason,
-            story,
+            proof,
             result.evidence(),
             details,
             result.graph(),
             result.known(),
-            result.proofLength() + (shown.isPresent() ? 1 : 0));
+            result.remarks());
     return AnomalyNames.adding(renamed, unexplained(result, shown.isPresent()));
   }
 
@@ -230,7 +229,7 @@ final class MissingAtEnd {
     String value =
         read.value() instanceof List<?> list
             ? "a list of length " + list.size()
-            : EntryJson.valueText(read.value());
+            : Words.value(read.value());
     return "This was not just a stale read: the last read by %s, %s, still returned %s%s."
         .formatted(
             Words.who(read.operation()),

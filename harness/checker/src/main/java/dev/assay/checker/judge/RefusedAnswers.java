@@ -43,18 +43,6 @@ public final class RefusedAnswers {
                 refused.size() == 1 ? "answer" : "answers",
                 refused.getFirst().f(),
                 Words.quoted(String.valueOf(refused.getFirst().error())));
-    guarantees.set(
-        guarantees.indexOf(first),
-        new Guarantee(
-            first.name(),
-            first.verdict(),
-            first.anomaly(),
-            reason,
-            first.story(),
-            first.evidence(),
-            first.details(),
-            first.graph(),
-            first.known(),
-            first.proofLength()));
+    guarantees.set(guarantees.indexOf(first), first.because(reason));
   }
 }

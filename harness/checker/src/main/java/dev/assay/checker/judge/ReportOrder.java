@@ -1,11 +1,11 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.MissedTraffic;
-import dev.assay.checker.exercise.StretchSteps;
+import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,6 +54,11 @@ public final class ReportOrder {
     return of(guarantees).stream().filter(each -> each.verdict() == Verdict.INVALID).toList();
   }
 
+  /** Whether the guarantee that gives the verdict its reason has this detail. */
+  public static boolean leadsWith(List<Guarantee> guarantees, String detail) {
+    return of(guarantees).stream().limit(1).anyMatch(it -> it.details().containsKey(detail));
+  }
+
   private static Rank rank(Guarantee guarantee) {
     if (guarantee.verdict() == Verdict.VALID) {
       return Rank.VALID;
@@ -82,34 +87,28 @@ public final class ReportOrder {
    */
   public static List<Guarantee> withoutRepeats(List<Guarantee> guarantees) {
     Map<List<String>, String> explained = new HashMap<>();
-    Set<String> circumstances = new HashSet<>();
+    Set<Remark> listed = new HashSet<>();
     List<Guarantee> all = new ArrayList<>();
     for (Guarantee each : of(guarantees)) {
-      List<String> lines = new ArrayList<>(each.story());
-      lines.remove(each.reason());
+      List<String> proof = new ArrayList<>(each.proof());
+      proof.remove(each.reason());
+      List<Remark> remarks = new ArrayList<>(each.remarks());
       String same =
-          lines.stream().allMatch(Circumstance::isSentence)
+          proof.isEmpty() && remarks.stream().allMatch(Circumstance.class::isInstance)
               ? null
               : explained.putIfAbsent(each.story(), each.name());
       // Further steps of a stretch need its heading again.
       boolean newSteps =
-          lines.stream()
-              .anyMatch(line -> StretchSteps.includes(line) && !circumstances.contains(line));
-      lines.removeIf(line ->
-          Circumstance.isSentence(line)
-              && !circumstances.add(line)
-              && !(newSteps && StretchSteps.isHeading(line)));
+          remarks.stream().anyMatch(it -> it instanceof Circumstance.Step && !listed.contains(it));
+      remarks.removeIf(it ->
+          it instanceof Circumstance
+              && !listed.add(it)
+              && !(newSteps && it instanceof Circumstance.Stretch));
       all.add(
-          new Guarantee(
-              each.name(),
-              each.verdict(),
-              each.anomaly(),
-              each.reason(),
-              same == null ? lines : List.of("The explanation is the same as for " + same + "."),
-              each.evidence(),
-              each.details(),
-              each.graph(),
-              each.known()));
+          same == null
+              ? each.explained(proof, remarks)
+              : each.explained(
+                  List.of("The explanation is the same as for " + same + "."), List.of()));
     }
     return all;
   }

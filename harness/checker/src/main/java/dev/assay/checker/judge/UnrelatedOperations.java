@@ -91,17 +91,9 @@ record UnrelatedOperations(Checker checker, Set<String> known, boolean stateful)
       return Guarantee.unknown(result.name(), doubt.get());
     }
     String names = skipped.stream().limit(MOST_NAMED).collect(Collectors.joining(", "));
-    return new Guarantee(
-        result.name(),
-        result.verdict(),
-        result.anomaly(),
+    return result.because(
         "%s Skipped operations: %s%s"
-            .formatted(result.reason(), names, skipped.size() > MOST_NAMED ? ", …" : "."),
-        result.story(),
-        result.evidence(),
-        result.details(),
-        result.graph(),
-        result.known());
+            .formatted(result.reason(), names, skipped.size() > MOST_NAMED ? ", …" : "."));
   }
 
   /** The reason for doubt, if a skipped operation has a value that a checked one has too. */

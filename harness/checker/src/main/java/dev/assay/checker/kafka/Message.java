@@ -1,6 +1,6 @@
 package dev.assay.checker.kafka;
 
-import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.verdict.Words;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +30,6 @@ final class Message {
 
   @Override
   public String toString() {
-    return "message %s of key %s".formatted(EntryJson.valueText(value), EntryJson.valueText(key));
+    return "message %s of key %s".formatted(Words.value(value), Words.value(key));
   }
 }

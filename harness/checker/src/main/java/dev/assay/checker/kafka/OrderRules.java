@@ -90,8 +90,8 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
             : "skips offset " + expected;
     Message next = history.log(to.message.key).getOrDefault(expected, to.message);
     return Explanation.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
-        .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
-        .then("Next, in %s, the process %ss %s at offset %d.", second, f, to.message, to.offset())
+        .then("In %s, the client %ss %s at offset %d.", first, f, from.message, from.offset())
+        .then("Next, in %s, the client %ss %s at offset %d.", second, f, to.message, to.offset())
         .then(
             "However, that %s %s.",
             f, expected == to.offset() ? flaw : flaw + ", which holds " + next)

@@ -39,7 +39,7 @@ record SeekRules(LogHistory history, Tally tally) {
           () ->
               Explanation.of("a poll from offset %d skips %s", start, due.getValue())
                   .then(
-                      "In %s, the process first polls %s at offset %d.",
+                      "In %s, the client first polls %s at offset %d.",
                       poller.operation(), message, message.offsets.firstKey())
                   .then(
                       "However, it was assigned offset %d, and offset %d holds %s.",

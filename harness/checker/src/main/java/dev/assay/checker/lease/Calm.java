@@ -64,7 +64,9 @@ final class Calm {
 
   /** The client that has performed an operation. */
   int client(OperationRecord operation) {
-    return operation.invoke().actor() instanceof Actor.Client(int process) ? process % clients : -1;
+    return operation.invoke().actor() instanceof Actor.Client(int process, _)
+        ? process % clients
+        : -1;
   }
 
   /** When the deadline has first passed since this time; {@link Long#MAX_VALUE} if it never has. */

@@ -3,7 +3,6 @@ package dev.assay.checker.lease;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
@@ -159,7 +158,7 @@ public final class DiscoveryChecker implements Checker {
     }
 
     private Explanation phantom(OperationRecord list, Object id) {
-      String name = EntryJson.valueText(id);
+      String name = Words.value(id);
       return Explanation.of(
               "client %d listed the member %s, which no client had announced",
               calm.client(list), name)

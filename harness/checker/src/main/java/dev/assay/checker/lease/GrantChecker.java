@@ -69,7 +69,7 @@ public final class GrantChecker implements Checker {
 
   private static Guarantee evaluate(List<Entry> history) {
     if (Events.of(history, Events.NOT_SERVING).findAny().isPresent()) {
-      return Guarantee.valid(NAME, Guarantee.NOT_TESTED + "the system did not recover.", Map.of());
+      return Guarantee.notTested(NAME, "the system did not recover.", Map.of());
     }
     long limit = LeaseClaims.in(history).nanos() + LeaseClaims.recoveryNanos(history);
     List<Hold> holds = LockStates.holds(history);
@@ -94,7 +94,8 @@ public final class GrantChecker implements Checker {
                 Math.max(longest, PROMPT_NANOS / MILLI),
                 limit / MILLI);
     reason += holds.isEmpty() ? "" : untestedExpiry(history, holds);
-    return Guarantee.valid(NAME, reason, Map.of("grants", (long) holds.size(), "millis", longest));
+    return Guarantee.valid(NAME, reason, Map.of("grants", (long) holds.size(), "millis", longest))
+        .untestedIf(holds.isEmpty());
   }
 
   /** Only a holder that never releases shows whether a user's lease expires. */
@@ -227,7 +228,8 @@ public final class GrantChecker implements Checker {
         String outcome = blocked ? "got no answer" : "ended with " + Words.quoted("" + error);
         outcomes.merge(outcome, 1L, Long::sum);
       }
-      who.add(each.invoke().actor() instanceof Actor.Client(int process) ? process % clients : 0);
+      who.add(
+          each.invoke().actor() instanceof Actor.Client(int process, _) ? process % clients : 0);
     }
     String made =
         "%d %s made %d %s in vain"

@@ -51,8 +51,7 @@ public final class LeaseKeptChecker implements Checker {
 
   private static Guarantee evaluate(List<Entry> history) {
     if (!Events.crashes(history).isEmpty()) {
-      return Guarantee.valid(
-          NAME, Guarantee.NOT_TESTED + "no lease is held for long after a crash.", Map.of());
+      return Guarantee.notTested(NAME, "no lease is held for long after a crash.", Map.of());
     }
     long lease = LeaseClaims.in(history).nanos();
     long margin = lease + LeaseClaims.recoveryNanos(history);
@@ -107,7 +106,7 @@ public final class LeaseKeptChecker implements Checker {
       if (each.ok()
           && LockStates.WORK.contains(each.f())
           && each.lastEntry().time() - each.invoke().time() > lease / 4
-          && each.invoke().actor() instanceof Actor.Client(int process)) {
+          && each.invoke().actor() instanceof Actor.Client(int process, _)) {
         slow.computeIfAbsent(process % clients, _ -> new Spans())
             .add(each.invoke().time(), each.lastEntry().time());
       }
@@ -132,7 +131,7 @@ public final class LeaseKeptChecker implements Checker {
           survived
               ? "no hold outlasted the lease long after the last fault."
               : "no hold lasted one and a half leases, so no client has shown that it renews.";
-      return Guarantee.valid(NAME, Guarantee.NOT_TESTED + why, Map.of());
+      return Guarantee.notTested(NAME, why, Map.of());
     }
     Hold last = tried.getLast();
     return Guarantee.suspected(

@@ -32,7 +32,10 @@ public final class LockStates {
 
   public static final Set<String> REQUESTS = Set.of("acquire", "campaign", "lead", "announce");
   public static final Set<String> GRANTS = Set.of("acquire", "lead", "announce");
-  public static final Set<String> WORK = Set.of("work", "publish", "alive");
+
+  /** {@code alive}, and its names in the histories of releases up to 1.2. */
+  public static final Set<String> WORK = Set.of("alive", "work", "publish");
+
   public static final Set<String> RELEASES = Set.of("release", "resign", "withdraw");
 
   /** The field of a request to a semaphore that states how many clients may hold it. */
@@ -132,9 +135,8 @@ public final class LockStates {
 
   /** The number of a run's clients. */
   public static int clients(List<Entry> history) {
-    return Events.run(history).get("concurrency") instanceof Long count && count > 0
-        ? count.intValue()
-        : Integer.MAX_VALUE;
+    int clients = Events.clients(history);
+    return clients > 0 ? clients : Integer.MAX_VALUE;
   }
 
   /** The client that this entry reports as ended, or -1. */
@@ -157,7 +159,7 @@ public final class LockStates {
   }
 
   public void accept(Entry entry) {
-    if (!(entry.actor() instanceof Actor.Client(int process))) {
+    if (!(entry.actor() instanceof Actor.Client(int process, _))) {
       if (entry.f().equals(Events.CRASH)) {
         holders().forEach(client -> end(client, entry, End.CLIENT_ENDED));
         waiters.clear();

@@ -120,9 +120,8 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     for (OperationRecord operation : sorted) {
       C call = model.interpret(operation);
       if (call != null) {
-        // The keys that are deleted have names such as d2.
-        String kind = operation.f().equals("delete") ? "del" : operation.f().substring(0, 1);
-        String name = kind + (shown.size() + 1);
+        // A name such as r1 or d2 would be taken for a key.
+        String name = "op" + (shown.size() + 1);
         shown.add(new NamedOperation<>(name, operation, call, model.describe(call)));
       }
     }
@@ -190,9 +189,9 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     return sentences;
   }
 
-  /** An operation in a counterexample, with a short name such as {@code w1} or {@code r2}. */
+  /** An operation in a counterexample, with a short name such as {@code op1}. */
   record NamedOperation<C>(String name, OperationRecord operation, C call, String words) {
-    /** For example, "the write of 5 by process 3 on n2, from 12.0 ms to 13.5 ms". */
+    /** For example, "the write of 5 by client 3 on n2, from 1.2000 s to 1.2135 s". */
     String sentence() {
       String outcome =
           switch (operation.outcome()) {
@@ -284,15 +283,14 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
           return new Shape(
               "future-read",
               ("However, the first operation that could have written %s was invoked later, by"
-                      + " process %s.")
-                  .formatted(value, operation.invoke().actor()));
+                      + " %s.")
+                  .formatted(value, operation.invoke().actor().name()));
         }
         if (operation.failed() && model.wouldHaveMade(operation, wanted)) {
           return new Shape(
               "failed-write",
-              ("However, %s comes only from an operation of process %s that the system reported as"
-                      + " failed.")
-                  .formatted(value, operation.invoke().actor()));
+              "However, %s comes only from an operation of %s that the system reported as failed."
+                  .formatted(value, operation.invoke().actor().name()));
         }
       }
       return new Shape(

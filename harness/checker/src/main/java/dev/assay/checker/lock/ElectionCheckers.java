@@ -11,14 +11,14 @@ import java.util.List;
  *       with an ephemeral node;
  *   <li>{@code lead} (value: the {@code candidate}; result: includes the {@code epoch}) is {@code
  *       ok} if the candidate is first among those registered at some point during the call;
- *   <li>{@code publish} (value: includes the {@code epoch}) writes to the leader's resource, which
+ *   <li>{@code alive} (value: includes the {@code epoch}) writes to the leader's resource, which
  *       rejects an epoch below the highest it has seen;
  *   <li>{@code resign} withdraws the candidate, whether it leads or not.
  * </ul>
  *
- * <p>An election is a lock: leading is holding, the epoch is the token, and publishing is work.
- * {@link MutualExclusionChecker} checks {@code one-leader}, with the anomalies {@code two-leaders}
- * and {@code epoch-order} (two leaders in one epoch, or a lower epoch after a higher one). {@link
+ * <p>An election is a lock: leading is holding, and the epoch is the token. {@link
+ * MutualExclusionChecker} checks {@code one-leader}, with the anomalies {@code two-leaders} and
+ * {@code epoch-order} (two leaders in one epoch, or a lower epoch after a higher one). {@link
  * FencingChecker} checks {@code fenced}, with {@code stale-leader}. What a candidate believes after
  * its session has ended is not an anomaly.
  *

@@ -8,6 +8,7 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
@@ -19,10 +20,10 @@ import java.util.Map;
 
 /**
  * Checks the {@code fenced} guarantee on a resource that remembers the highest token it has seen
- * and rejects {@code work} (value: a map with the number {@code token}) under a lower one. This
- * holds even for clients that only believe they hold the lock, and is what makes a session-based
- * lock useful. Keys are checked independently. The anomaly is {@code stale-holder}: work was
- * accepted under a lower token than work that was acknowledged before it was invoked.
+ * and rejects the work of {@code alive} (value: a map with the number {@code token}) under a lower
+ * one. This holds even for clients that only believe they hold the lock, and is what makes a
+ * session-based lock useful. Keys are checked independently. The anomaly is {@code stale-holder}:
+ * work was accepted under a lower token than work that was acknowledged before it was invoked.
  *
  * <p>Concurrent work may take effect in either order. Work that was rejected or has an unknown
  * outcome never causes an alarm. The check is exact: a resource that compares tokens can explain
@@ -57,7 +58,7 @@ public final class FencingChecker implements Checker {
 
   private Guarantee evaluate(List<Entry> history) {
     if (history.stream().anyMatch(it -> NO_FENCE.equals(Events.fields(it).get(UNWRITTEN)))) {
-      return Guarantee.valid(NAME, Guarantee.NOT_TESTED + NO_FENCE + ".", Map.of());
+      return Guarantee.notTested(NAME, NO_FENCE + ".", Map.of());
     }
     Tally tally = new Tally(NAME, terms.staleHolder());
     long done = 0;
@@ -90,7 +91,7 @@ public final class FencingChecker implements Checker {
   private List<Numbered> acceptedWork(List<OperationRecord> operations) {
     List<Numbered> work = new ArrayList<>();
     for (OperationRecord operation : operations) {
-      if (operation.f().equals(terms.work())) {
+      if (LockStates.WORK.contains(operation.f())) {
         long token = Values.number(operation.invoke(), terms.number());
         if (operation.ok() && !Events.fields(Values.completion(operation)).containsKey(UNWRITTEN)) {
           work.add(new Numbered(operation, token));

@@ -150,7 +150,7 @@ final class Holds {
             : OptionalLong.of(Values.number(completion, terms.number()));
     OperationRecord request =
         terms.candidacy() == null ? acquire : candidacies.get(candidate(acquire));
-    int client = acquire.invoke().actor() instanceof Actor.Client(int it) ? it % clients : -1;
+    int client = acquire.invoke().actor() instanceof Actor.Client(int it, _) ? it % clients : -1;
     Holder holder =
         new Holder(client, acquire.node(), (request == null ? acquire : request).invoke().time());
     ToLongFunction<OperationRecord> proves = sign -> provenIndex(holder, sign);

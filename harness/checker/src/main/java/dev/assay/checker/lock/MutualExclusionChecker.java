@@ -22,7 +22,7 @@ import java.util.Map;
 /**
  * Checks the {@code mutual-exclusion} guarantee on locks that end with their holder's session. The
  * operations are {@code acquire} (result: a map with the number {@code token}, nil if the lock has
- * none), {@code release}, and {@code work}, which here only proves that a session is alive. Keys
+ * none), {@code release}, and {@code alive}, which here only proves that a session is alive. Keys
  * are checked independently. Anomalies:
  *
  * <ul>
@@ -39,7 +39,7 @@ import java.util.Map;
  * <pre>
  *   session a   acquire -> token 5
  *   session b   acquire -> token 6
- *   session a   work, acknowledged      two-holders: a was alive and had not released
+ *   session a   alive, acknowledged     two-holders: a was alive and had not released
  * </pre>
  *
  * <p>Without the last line the history is valid: a's session may have ended without its knowledge.
@@ -225,7 +225,7 @@ public final class MutualExclusionChecker implements Checker {
         .known(other, "%s is alive too", who(second));
   }
 
-  /** "holder: process 3 (token 5)". */
+  /** "holder: client 3 (token 5)". */
   private String holder(Hold hold) {
     return terms.holder() + ": " + who(hold) + token(hold, " (", ")");
   }
@@ -237,7 +237,7 @@ public final class MutualExclusionChecker implements Checker {
   }
 
   private static String who(Hold hold) {
-    return "process " + hold.acquire().invoke().actor();
+    return hold.acquire().invoke().actor().name();
   }
 
   /** Explains why the second holder cannot have held the lock before the first. */

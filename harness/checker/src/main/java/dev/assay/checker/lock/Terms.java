@@ -4,6 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.lease.LockStates;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param staleHolder the anomaly of accepting an earlier holder's work
  * @param candidacy the operation that must precede {@code acquire} in its session, or null
  * @param acquire the operation by which a client becomes the holder
- * @param work the operation that is done under a number
  * @param release the operation that ends a hold
  * @param holder the noun for a holder
  * @param number the noun for a holder's number
@@ -32,7 +32,6 @@ record Terms(
     String staleHolder,
     @Nullable String candidacy,
     String acquire,
-    String work,
     String release,
     String holder,
     String number,
@@ -48,7 +47,6 @@ record Terms(
           "stale-holder",
           null,
           "acquire",
-          "work",
           "release",
           "holder",
           "token",
@@ -65,7 +63,6 @@ record Terms(
           "stale-holder",
           null,
           "acquire",
-          "work",
           "release",
           "holder",
           "token",
@@ -82,7 +79,6 @@ record Terms(
           "stale-leader",
           "campaign",
           "lead",
-          "publish",
           "resign",
           "leader",
           "epoch",
@@ -93,13 +89,13 @@ record Terms(
 
   /** The client operations of a history; throws if one is not named by these terms. */
   List<OperationRecord> operations(List<Entry> history) {
-    List<String> kinds = new ArrayList<>(List.of(acquire, work, release));
+    List<String> kinds = new ArrayList<>(List.of(acquire, "alive", release));
     if (candidacy != null) {
       kinds.addFirst(candidacy);
     }
     List<OperationRecord> operations = Operations.ofClients(history);
     for (OperationRecord operation : operations) {
-      if (!kinds.contains(operation.f())) {
+      if (!kinds.contains(operation.f()) && !LockStates.WORK.contains(operation.f())) {
         throw HistoryException.unknown(operation.invoke(), "expected " + String.join(", ", kinds));
       }
     }

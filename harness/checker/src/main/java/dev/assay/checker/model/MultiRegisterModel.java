@@ -1,10 +1,10 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
   /** One read or write within an operation, with the value read or written. */
   public record Part(boolean read, Object key, Object value) {
     private String describe() {
-      String what = EntryJson.valueText(value) + (read ? " from key " : " to key ");
-      return (read ? "read of " : "write of ") + what + EntryJson.valueText(key);
+      String what = Words.value(value) + (read ? " from key " : " to key ");
+      return (read ? "read of " : "write of ") + what + Words.value(key);
     }
   }
 
@@ -103,8 +103,7 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
   @Override
   public String describeState(Map<Object, Object> state) {
     return state.entrySet().stream()
-        .map(
-            each -> EntryJson.valueText(each.getKey()) + "=" + EntryJson.valueText(each.getValue()))
+        .map(each -> Words.value(each.getKey()) + "=" + Words.value(each.getValue()))
         .sorted()
         .toList()
         .toString();

@@ -1,7 +1,7 @@
 package dev.assay.checker.model;
 
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -279,7 +279,7 @@ final class NodeViews {
       String version = "version " + state.version();
       return byVersions
           ? version
-          : EntryJson.valueText(state.data()) + (state.version() < 0 ? "" : ", " + version);
+          : Words.value(state.data()) + (state.version() < 0 ? "" : ", " + version);
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,8 +188,8 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
   @Override
   public String describe(Call call) {
     return switch (call) {
-      case Call.Enqueue(Object element) -> "enqueue of " + EntryJson.valueText(element);
-      case Call.Dequeue(Object element) -> "dequeue of " + EntryJson.valueText(element);
+      case Call.Enqueue(Object element) -> "enqueue of " + Words.value(element);
+      case Call.Dequeue(Object element) -> "dequeue of " + Words.value(element);
       case Call.DequeueAny() -> "dequeue of an unknown element";
       case Call.Empty() -> "dequeue that found nothing";
     };
@@ -196,7 +197,7 @@ public record QueueModel(boolean fifo) implements Model<QueueModel.State, QueueM
 
   @Override
   public String describeState(State state) {
-    String elements = EntryJson.valueText(state.elements());
+    String elements = Words.value(state.elements());
     return state.doubtful() == 0
         ? elements
         : "%s, with up to %d of these elements dequeued".formatted(elements, state.doubtful());

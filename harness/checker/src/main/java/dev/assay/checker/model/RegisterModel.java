@@ -1,10 +1,10 @@
 package dev.assay.checker.model;
 
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.PlainValue;
+import dev.assay.checker.verdict.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -110,19 +110,19 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
   @Override
   public String describe(RegisterCall call) {
     return switch (call) {
-      case RegisterCall.Read(Object value) -> "read of " + EntryJson.valueText(value);
-      case RegisterCall.Write(Object value) -> "write of " + EntryJson.valueText(value);
+      case RegisterCall.Read(Object value) -> "read of " + Words.value(value);
+      case RegisterCall.Write(Object value) -> "write of " + Words.value(value);
       case RegisterCall.Delete() -> "delete";
       case RegisterCall.CompareAndSet(Object expected, Object replacement) ->
           "compare-and-set from %s to %s"
-              .formatted(EntryJson.valueText(expected), EntryJson.valueText(replacement));
+              .formatted(Words.value(expected), Words.value(replacement));
       case RegisterCall.Differs(Object expected) ->
-          "compare-and-set from %s (refused)".formatted(EntryJson.valueText(expected));
+          "compare-and-set from %s (refused)".formatted(Words.value(expected));
     };
   }
 
   @Override
   public String describeState(Object state) {
-    return EntryJson.valueText(state);
+    return Words.value(state);
   }
 }

@@ -1,11 +1,11 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Words;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -114,10 +114,10 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
   @Override
   public String describe(Call call) {
     return switch (call) {
-      case Call.Add(Object element) -> "add of " + EntryJson.valueText(element);
+      case Call.Add(Object element) -> "add of " + Words.value(element);
       case Call.Read(Set<Object> elements) -> "read of " + sorted(elements);
       case Call.Twice(Object element, List<Object> elements) ->
-          "read of %s, with %s twice".formatted(sorted(elements), EntryJson.valueText(element));
+          "read of %s, with %s twice".formatted(sorted(elements), Words.value(element));
     };
   }
 
@@ -127,7 +127,7 @@ public record SetModel() implements Model<Set<Object>, SetModel.Call> {
   }
 
   private static String sorted(Collection<Object> elements) {
-    return elements.stream().map(EntryJson::valueText).sorted().toList().toString();
+    return elements.stream().map(Words::value).sorted().toList().toString();
   }
 
   /** A walk that mutates one set in place, so that nothing is copied. */

@@ -1,10 +1,10 @@
 package dev.assay.checker.model;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.verdict.Words;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -201,19 +201,18 @@ public record ZnodeModel() implements Model<Map<String, ZnodeModel.Znode>, Znode
         switch (call.f()) {
           case "get" ->
               "get of %s (returned %s, version %d)"
-                  .formatted(call.path(), EntryJson.valueText(call.data()), call.version());
+                  .formatted(call.path(), Words.value(call.data()), call.version());
           case "children" -> "listing of %s (children: %s)".formatted(call.path(), call.children());
           case "exists" ->
               "exists of %s (found %s)"
                   .formatted(
                       call.path(), call.version() < 0 ? "no node" : "version " + call.version());
-          case "create" ->
-              "create of %s with %s".formatted(call.path(), EntryJson.valueText(call.data()));
+          case "create" -> "create of %s with %s".formatted(call.path(), Words.value(call.data()));
           case "set" ->
               "set of %s to %s%s"
                   .formatted(
                       call.path(),
-                      EntryJson.valueText(call.data()),
+                      Words.value(call.data()),
                       call.version() < 0 ? "" : ", version " + call.version());
           default -> call.f() + " of " + call.path();
         };

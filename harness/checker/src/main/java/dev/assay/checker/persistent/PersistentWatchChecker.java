@@ -45,7 +45,7 @@ public final class PersistentWatchChecker implements Checker {
     if (!tally.violated()) {
       Map<Integer, Receiver> receivers = new HashMap<>();
       for (Entry entry : history) {
-        if (entry.actor() instanceof Actor.Client(int process)) {
+        if (entry.actor() instanceof Actor.Client(int process, _)) {
           receivers.computeIfAbsent(process, _ -> new Receiver(changes, tally)).receive(entry);
         }
       }

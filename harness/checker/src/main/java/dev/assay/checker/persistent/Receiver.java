@@ -262,7 +262,7 @@ final class Receiver {
   }
 
   private static String who(Entry entry) {
-    return "process " + entry.actor();
+    return entry.actor().name();
   }
 
   private void report(String anomaly, Entry entry, Explanation story) {

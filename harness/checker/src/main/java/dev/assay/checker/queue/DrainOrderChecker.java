@@ -3,7 +3,6 @@ package dev.assay.checker.queue;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Earliest;
@@ -120,6 +119,6 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
   }
 
   private static String text(OperationRecord enqueue) {
-    return EntryJson.valueText(Objects.requireNonNull(enqueue.invoke().value()));
+    return Words.value(Objects.requireNonNull(enqueue.invoke().value()));
   }
 }

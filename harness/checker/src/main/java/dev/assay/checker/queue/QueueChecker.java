@@ -3,7 +3,6 @@ package dev.assay.checker.queue;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -169,7 +168,7 @@ public final class QueueChecker implements Checker {
     }
 
     private static String name(Stay stay) {
-      return EntryJson.valueText(stay.element());
+      return Words.value(stay.element());
     }
 
     private @Nullable OperationRecord put(Stay stay) {

@@ -3,7 +3,6 @@ package dev.assay.checker.replica;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
@@ -16,6 +15,7 @@ import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -299,8 +299,8 @@ public final class ReplicaChecker implements Checker {
         Rule rule, String field, ShownNode before, ShownNode shown) {
       String position = rule.positions.getFirst();
       String state = rule.words + POSITION + before.number(position);
-      String one = EntryJson.valueText(value(before, field));
-      String other = EntryJson.valueText(value(shown, field));
+      String one = Words.value(value(before, field));
+      String other = Words.value(value(shown, field));
       return Explanation.of(
               "two servers disagree on znode %2$s (%3$s): one shows %1$s %4$s, the other %1$s %5$s",
               field, before.path(), state, one, other)

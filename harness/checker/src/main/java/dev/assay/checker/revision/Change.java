@@ -21,10 +21,10 @@ record Change(String key, @Nullable Object value, long revision, Entry line) {
         .formatted(key, revision, value);
   }
 
-  /** "process 3 on n2, at 12.0 ms". */
+  /** "client 3 on n2, at 1.2000 s". */
   static String source(Entry line) {
     String node = Objects.requireNonNullElse(line.answeredBy(), Objects.toString(line.node(), ""));
-    return "process %s%s, at %s"
-        .formatted(line.actor(), node.isEmpty() ? "" : " on " + node, line.moment());
+    return "%s%s, at %s"
+        .formatted(line.actor().name(), node.isEmpty() ? "" : " on " + node, line.moment());
   }
 }

@@ -268,12 +268,13 @@ final class WatchRules {
     results.add(valid(gapless, "watches", watches, "None of the %,d watches skipped a change."));
     results.add(
         valid(
-            atomic,
-            "furtherEvents",
-            together,
-            together == 0
-                ? Guarantee.NOT_TESTED + "no watch received two events of one revision."
-                : "All %,d further events of a revision came with its first."));
+                atomic,
+                "furtherEvents",
+                together,
+                together == 0
+                    ? Guarantee.NOT_TESTED + "no watch received two events of one revision."
+                    : "All %,d further events of a revision came with its first.")
+            .untestedIf(together == 0));
     results.add(
         valid(
             resumable,

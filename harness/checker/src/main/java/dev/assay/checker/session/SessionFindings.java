@@ -1,6 +1,5 @@
 package dev.assay.checker.session;
 
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.session.SessionOrderChecker.SessionTrack.Known;
@@ -144,7 +143,7 @@ final class SessionFindings {
         .formatted(step.position() + 1, step.write() ? "write" : "read", step.key());
   }
 
-  /** "session 0x1 read key x (request 2 of a batch by process 3 on n1, …) and saw nothing". */
+  /** "session 0x1 read key x (request 2 of a batch by client 3 on n1, …) and saw nothing". */
   private static String did(Step step) {
     OperationRecord operation = step.operation();
     return "session %s %s key %s (request %d of a batch by %s, %s)%s"
@@ -177,11 +176,11 @@ final class SessionFindings {
   }
 
   private static String text(Step step) {
-    return EntryJson.valueText(step.value());
+    return Words.value(step.value());
   }
 
   private static String session(Step step) {
     String session = step.operation().session();
-    return session == null ? "of process " + step.operation().invoke().actor() : session;
+    return session == null ? "of " + step.operation().invoke().actor().name() : session;
   }
 }

@@ -1,6 +1,5 @@
 package dev.assay.checker.set;
 
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.set.SetChecker.Element;
 import dev.assay.checker.verdict.Explanation;
@@ -89,7 +88,7 @@ final class SetFindings {
   }
 
   private static String text(Object element) {
-    return EntryJson.valueText(element);
+    return Words.value(element);
   }
 
   private static String name(String key, Object value) {

@@ -96,7 +96,7 @@ record CycleExplainer(TxnHistory history, boolean lists) {
     };
   }
 
-  /** E.g. "the transaction of process 3 from line 4 to 9: append 1 to x, read x as [1]". */
+  /** E.g. "the transaction of client 3 from line 4 to 9: append 1 to x, read x as [1]". */
   private String describe(int txn) {
     return "the %stransaction%s: %s"
         .formatted(
@@ -108,7 +108,7 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   private String whoAndWhen(int txn) {
     return "%s %s"
         .formatted(
-            history.process[txn] < 0 ? "" : " of process " + history.process[txn],
+            history.process[txn] < 0 ? "" : " of " + history.who(txn),
             history.whole.completed[txn] == TxnHistory.NEVER
                 ? "begun at line %d (outcome unknown)".formatted(history.invoked[txn] + 1)
                 : "from line %d to %d"
@@ -169,8 +169,7 @@ record CycleExplainer(TxnHistory history, boolean lists) {
                   + " current after the version that T%1$d read had been written",
               onlyKey(from, TxnHistory.READ, to));
       case DependencyGraph.PROCESS ->
-          new Reason(
-              "process %4$d completed T%1$d before it began T%2$d", "", history.process[from]);
+          new Reason("%4$s completed T%1$d before it began T%2$d", "", history.who(from));
       default -> new Reason("T%1$d completed before T%2$d began", "");
     };
   }

@@ -18,6 +18,7 @@ import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -50,6 +51,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
           Consistency.SERIALIZABLE,
           Consistency.STRONG_SESSION_SERIALIZABLE,
           Consistency.STRICT_SERIALIZABLE);
+
+  /** The detail of a result whose graph shows another anomaly than its counterexample. */
+  public static final String OTHER_CYCLE = "graphOfAnotherAnomaly";
 
   private static final int LONGEST_WITNESS = 1_000_000;
 
@@ -214,29 +218,32 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       sentences.addAll(new CycleExplainer(history, lists).introduce(first.transactions()));
     }
     sentences.addAll(first.sentences());
-    int proofLength = sentences.size();
-    sentences.addAll(others(analysis.anomalies(), first, against));
-    sentences.add(
+    List<String> notes = others(analysis.anomalies(), first, against);
+    notes.add(
         "The weakest violated %s %s. All violated models: %s."
             .formatted(
                 notEven.size() == 1 ? "model is" : "models are",
                 String.join(" and ", notEven),
                 String.join(", ", words(broken))));
+    FailureGraph graph = graph(analysis, first, against);
     Map<String, Object> details = new TreeMap<>(counts(analysis));
     details.put("notEven", notEven);
+    if (first.graph().isEmpty() && !graph.isEmpty()) {
+      details.put(OTHER_CYCLE, true);
+    }
     details.put("not", words(broken));
     return new Guarantee(
-        consistency.word(),
-        Verdict.INVALID,
-        first.kind().word(),
-        "Not %s (%s): %s%s."
-            .formatted(consistency.word(), first.kind().word(), first.sentence(), weaker),
-        sentences,
-        evidence(first, operations),
-        details,
-        graph(analysis, first, against),
-        List.of(),
-        proofLength);
+            consistency.word(),
+            Verdict.INVALID,
+            first.kind().word(),
+            "Not %s (%s): %s%s."
+                .formatted(consistency.word(), first.kind().word(), first.sentence(), weaker),
+            sentences,
+            evidence(first, operations),
+            details,
+            graph,
+            List.of())
+        .followedBy(notes);
   }
 
   /** One line for each kind of anomaly that the history has besides the counterexample. */
@@ -293,7 +300,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
     private void accept(OperationRecord operation) {
       Entry invoke = operation.invoke();
-      int number = invoke.actor() instanceof Actor.Client(int process) ? process : -1;
+      int number = invoke.actor() instanceof Actor.Client(int process, _) ? process : -1;
+      builder.clients(invoke.actor() instanceof Actor.Client client ? client.clients() : 0);
       builder.begin(number, Math.toIntExact(invoke.index()));
       boolean known = operation.ok() && hasResults(operation.lastEntry().value());
       Entry source = known ? operation.lastEntry() : invoke;
@@ -361,9 +369,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     }
 
     private static String keyText(@Nullable Object key) {
-      return key instanceof Long || key instanceof String
-          ? key.toString()
-          : key == null ? "nil" : EntryJson.valueText(key);
+      return key instanceof Long || key instanceof String ? key.toString() : Words.value(key);
     }
   }
 }

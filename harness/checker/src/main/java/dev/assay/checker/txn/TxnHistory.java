@@ -1,6 +1,7 @@
 package dev.assay.checker.txn;
 
 import dev.assay.checker.arrays.IntStack;
+import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.IntColumn;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class TxnHistory {
   final byte[] outcome;
   final int[] process;
 
+  /** See {@link Actor.Client#clients}. */
+  private final int clients;
+
   /** Positions of entries in the history. */
   final int[] invoked;
 
@@ -67,6 +71,7 @@ public final class TxnHistory {
     this.whole = this;
     this.outcome = TxnHistoryBuilder.bytes(built.outcome);
     this.process = built.process.toArray();
+    this.clients = built.clients;
     this.invoked = built.invoked.toArray();
     this.completed = built.completed.toArray();
     this.opStart = built.opStart.toArray();
@@ -101,6 +106,7 @@ public final class TxnHistory {
     this.opLength = whole.opLength.clone();
     this.opElement = whole.opElement.clone();
     this.process = whole.process;
+    this.clients = whole.clients;
     this.invoked = whole.invoked;
     this.opStart = whole.opStart;
     this.opKey = whole.opKey;
@@ -259,6 +265,11 @@ public final class TxnHistory {
     return text.append(']').toString();
   }
 
+  /** The name of the client that ran a transaction, which must have one. */
+  String who(int txn) {
+    return new Actor.Client(process[txn], clients).name();
+  }
+
   /** Builds a {@link TxnHistory}, one transaction at a time. Not thread-safe. */
   public static final class TxnHistoryBuilder {
     private final IntColumn outcome = new IntColumn();
@@ -273,6 +284,7 @@ public final class TxnHistory {
     private final IntColumn pool = new IntColumn();
     private final IntColumn elementKey = new IntColumn();
     private Object[] elementValue = new Object[64];
+    private int clients;
     private final List<String> keys = new ArrayList<>();
     private final Map<String, Integer> keyNumbers = new HashMap<>();
     private final List<Map<Object, Integer>> elements = new ArrayList<>();
@@ -284,6 +296,11 @@ public final class TxnHistory {
       private int start;
       private int length;
       private int room;
+    }
+
+    /** Sets the number of the run's clients, from which the processes get their names. */
+    void clients(int count) {
+      clients = count;
     }
 
     /** Begins a transaction at this position of the history. */

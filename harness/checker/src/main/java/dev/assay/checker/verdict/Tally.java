@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -159,15 +158,9 @@ public final class Tally {
     return counts.getOrDefault(counter, 0L);
   }
 
-  /** Those of the counters that are not 0, as in {@code " (3 stale, 1 never-read)"}. */
-  public String remarks(String... counters) {
-    StringJoiner text = new StringJoiner(", ", " (", ")").setEmptyValue("");
-    for (String counter : counters) {
-      if (count(counter) > 0) {
-        text.add(String.format(Locale.ROOT, "%,d %s", count(counter), counter));
-      }
-    }
-    return text.toString();
+  /** A counter with its words, as in {@code "3 stale"}; empty if it is 0. */
+  public String counted(String counter, String words) {
+    return count(counter) == 0 ? "" : String.format(Locale.ROOT, "%,d %s", count(counter), words);
   }
 
   public void doubtIf(boolean so, String why) {

@@ -1,9 +1,13 @@
 package dev.assay.checker.verdict;
 
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Phrases that explanations use to describe operations. */
@@ -12,25 +16,25 @@ public final class Words {
 
   private Words() {}
 
-  /** "process 3 on n2". */
+  /** "client 3 on n2". */
   public static String who(OperationRecord operation) {
     String node = operation.server();
-    return "process " + operation.invoke().actor() + (node == null ? "" : " on " + node);
+    return operation.invoke().actor().name() + (node == null ? "" : " on " + node);
   }
 
-  /** "the read by process 3 on n2, from 12.0 ms to 13.5 ms". */
+  /** "the read by client 3 on n2, from 1.2000 s to 1.2135 s". */
   public static String operation(OperationRecord operation) {
     return "the %s by %s, %s".formatted(operation.f(), who(operation), when(operation));
   }
 
-  /** "from 12.0 ms to 13.5 ms", or "begun at 12.0 ms" if the outcome is unknown. */
+  /** "from 1.2000 s to 1.2135 s", or "begun at 1.2000 s" if the outcome is unknown. */
   public static String when(OperationRecord operation) {
     return operation.indeterminate()
         ? "begun at " + begin(operation)
         : "from %s to %s".formatted(begin(operation), end(operation));
   }
 
-  /** The invocation time: "12.0 ms". */
+  /** The invocation time: "1.2000 s". */
   public static String begin(OperationRecord operation) {
     return operation.invoke().moment();
   }
@@ -38,6 +42,11 @@ public final class Words {
   /** The completion time, or the invocation time if the operation never completed. */
   public static String end(OperationRecord operation) {
     return operation.lastEntry().moment();
+  }
+
+  /** A value as JSON, but an absent one as "nil". */
+  public static String value(@Nullable Object value) {
+    return value == null || value == Nil.NIL ? "nil" : EntryJson.valueText(value);
   }
 
   /** " of k" for the key k; empty for a history without keys. */
@@ -55,6 +64,13 @@ public final class Words {
     return items.size() < 2
         ? String.join("", items)
         : String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
+  }
+
+  /** " (a, b)" for those of the items that are not empty; empty if there are none. */
+  public static String aside(String... items) {
+    StringJoiner text = new StringJoiner(", ", " (", ")").setEmptyValue("");
+    Stream.of(items).filter(item -> !item.isEmpty()).forEach(text::add);
+    return text.toString();
   }
 
   /** Another program's output in quotes: on one line, shortened, and with controls escaped. */

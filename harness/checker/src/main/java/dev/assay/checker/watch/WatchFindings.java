@@ -1,7 +1,6 @@
 package dev.assay.checker.watch;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Explanation;
@@ -9,6 +8,7 @@ import dev.assay.checker.verdict.Words;
 import dev.assay.checker.watch.Registration.Kind;
 import dev.assay.checker.watch.WatchChecker.SessionView;
 import dev.assay.checker.watch.WatchChecker.Watcher;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the explanations of watch violations. */
@@ -168,11 +168,13 @@ final class WatchFindings {
     }
     return registration.kind() == Kind.DATA
         ? "value %s (version %d)"
-            .formatted(EntryJson.valueText(registration.shown()), registration.version())
+            .formatted(Words.value(registration.shown()), registration.version())
         : "version %d".formatted(registration.version());
   }
 
   private static String session(Registration registration) {
-    return Registration.session(registration.operation());
+    OperationRecord operation = registration.operation();
+    return Objects.requireNonNullElse(
+        operation.session(), "of " + operation.invoke().actor().name());
   }
 }

@@ -97,12 +97,13 @@ class AppendCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Element 1 of a, acknowledged at 1.0 ms, is lost: the read by process 3 on n3, from 4.0"
-                + " ms to 5.0 ms, does not show it.");
+            "Element 1 of a, acknowledged at 0.0010 s, is lost: the read by process 3 on n3, from"
+                + " 0.0040 s to 0.0050 s, does not show it.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 appended element 1 of a; the append was acknowledged at 1.0" + " ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
+            "Process 1 on n1 appended element 1 of a; the append was acknowledged at 0.0010"
+                + " s.",
+            "However, the read by process 3 on n3, from 0.0040 s to 0.0050 s, which began"
                 + " later, did not show element 1.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }
@@ -178,7 +179,7 @@ class AppendCheckerTest {
     Guarantee guarantee = expect("out-of-order", TWO + finalRead("[2, 1]"));
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 appended element 1; the append was acknowledged at 1.0 ms.",
+            "Process 1 appended element 1; the append was acknowledged at 0.0010 s.",
             "However, a read showed element 2, which was appended later, and no element 1 before"
                 + " it.");
   }

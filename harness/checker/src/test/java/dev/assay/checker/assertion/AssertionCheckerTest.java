@@ -122,7 +122,7 @@ final class AssertionCheckerTest {
     assertThat(first.evidence()).containsExactly(history.get(1));
     assertThat(first.story())
         .containsExactly(
-            "Node n2 failed the assertion “one leader” at 1.0 ms.",
+            "Node n2 failed the assertion “one leader” at 0.0010 s.",
             "Source: a.go:7",
             "Details: {\"term\":3}",
             "It failed again later, on n3.");

@@ -74,10 +74,10 @@ class BankCheckerTest {
     assertThat(guarantee.reason()).isEqualTo("The accounts total 195 instead of 200.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 opened the accounts a, b atomically, from 0.0 ms to 1.0 ms, with a"
+            "Process 1 on n1 opened the accounts a, b atomically, from 0.0000 s to 0.0010 s, with a"
                 + " balance of 100 each.",
             "A transfer either moves money between accounts or has no effect.",
-            "However, the read by process 2 on n2, from 4.0 ms to 5.0 ms, showed"
+            "However, the read by process 2 on n2, from 0.0040 s to 0.0050 s, showed"
                 + " {\"a\":95,\"b\":100}: the total was 195 instead of 200.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
   }

@@ -115,14 +115,14 @@ class CounterCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "The read by process 3 on n3, from 4.0 ms to 5.0 ms, shows 1, "
+            "The read by process 3 on n3, from 0.0040 s to 0.0050 s, shows 1, "
                 + "but the counter on key c must be at least 2 by then.");
     assertThat(guarantee.story())
         .containsExactly(
             "The counter on key c started at 0.",
-            "Then 2 increments began and were acknowledged; the last one ran from 2.0 ms to 3.0"
-                + " ms.",
-            "However, the read by process 3 on n3, from 4.0 ms to 5.0 ms, which began"
+            "Then 2 increments began and were acknowledged; the last one ran from 0.0020 s to"
+                + " 0.0030 s.",
+            "However, the read by process 3 on n3, from 0.0040 s to 0.0050 s, which began"
                 + " later, showed 1 instead of at least 2.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
@@ -161,9 +161,9 @@ class CounterCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "The counter started at 0.",
-            "Between the start of the history and 3.0 ms, at most 1 increment can have"
+            "Between the start of the history and 0.0030 s, at most 1 increment can have"
                 + " taken effect.",
-            "However, the read by process 2, from 2.0 ms to 3.0 ms, showed 2 instead of at"
+            "However, the read by process 2, from 0.0020 s to 0.0030 s, showed 2 instead of at"
                 + " most 1.");
   }
 

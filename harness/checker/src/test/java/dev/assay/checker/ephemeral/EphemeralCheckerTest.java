@@ -78,12 +78,12 @@ class EphemeralCheckerTest {
         expect("vanished", table.formatted("0xa", "own", "'b'", "0xa", "own", "'b'"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Znode a is missing from the listing by process 2 on n2 (from 12.0 ms to 13.0 ms),"
+            "Znode a is missing from the listing by process 2 on n2 (from 0.0120 s to 0.0130 s),"
                 + " although the owning session 0xa was still alive afterwards.");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
             "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
-                + " at 11.0 ms.");
+                + " at 0.0110 s.");
     assertThat(guarantee.evidence()).hasSize(6);
     expect("vanished", table.formatted("-", "list", "", "0xa", "list", "['a','b']"));
     expectValid(table.formatted("0xa", "own", "'b'", "0xc", "own", "'b'"));
@@ -230,12 +230,12 @@ class EphemeralCheckerTest {
     assertThat(guarantee.story())
         .containsExactly(
             "Session 0xa (process 1) asked to create znode a; the request was acknowledged"
-                + " at 11.0 ms.",
-            "The session's client had stopped by 15000.0 ms, and the cluster was serving from"
-                + " 16000.0 ms on.",
+                + " at 0.0110 s.",
+            "The session's client had stopped by 15.0000 s, and the cluster was serving from"
+                + " 16.0000 s on.",
             "The session had to expire within 7000 ms (twice its timeout, plus 3 s) of the later of"
                 + " these two times.",
-            "However, the listing by process 3 (from 23001.0 ms to 30000.0 ms) still showed znode"
+            "However, the listing by process 3 (from 23.0010 s to 30.0000 s) still showed znode"
                 + " a.");
     expectValid(finalPhase(acknowledged, 23_000));
     expect("survives", finalPhase("@11 1 0xa info own - 'a'", 23_001));

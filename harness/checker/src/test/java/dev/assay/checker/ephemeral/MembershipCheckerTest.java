@@ -82,8 +82,8 @@ class MembershipCheckerTest {
     Guarantee guarantee = judge(GOOD + QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[1]"));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Member 1 still appears in the listing by process 8 (from 13.0 ms to 14.0 ms), although"
-                + " the member had been removed.");
+            "Member 1 still appears in the listing by process 8 (from 0.0130 s to 0.0140 s),"
+                + " although the member had been removed.");
     assertThat(guarantee.story().getFirst())
         .startsWith("Session e (process 8) asked to join as member 1");
   }

@@ -80,15 +80,15 @@ class CircumstanceTest {
     assertThat(story(6, 10))
         .containsExactly(
             "Lost.",
-            "Shortly before: pause of n1 (not proven), from 3000.0 ms to 4000.0 ms.",
-            "Meanwhile: partition (flapping every 600 ms) of n1, from 5000.0 ms to 8000.0 ms.",
-            "Meanwhile: n2 replaces n1 as leader, seen at 7000.0 ms.");
+            "Shortly before: pause of n1 (not proven), from 3.0000 s to 4.0000 s.",
+            "Meanwhile: partition (flapping every 600 ms) of n1, from 5.0000 s to 8.0000 s.",
+            "Meanwhile: n2 replaces n1 as leader, seen at 7.0000 s.");
   }
 
   @Test
   void aClientsDelayIsGivenSinceItCanOutlastItsFault() {
     fault(5, 6, "client-delay", Map.of("delayMillis", 4_620L));
-    assertThat(story(5, 10).getLast()).contains("client-delay", " by 4620 ms, from 5000.0 ms");
+    assertThat(story(5, 10).getLast()).contains("client-delay", " by 4620 ms, from 5.0000 s");
   }
 
   @Test

@@ -285,7 +285,7 @@ class RunCheckersTest {
         judge(new NodeDeathChecker(), goodRun().died("n1", true).died("n2", false));
     assertThat(guarantee.anomaly()).isEqualTo("unprovoked-death");
     assertThat(guarantee.reason())
-        .isEqualTo("Node n2 died at 14 ms although no fault killed it (exit status 137).");
+        .isEqualTo("Node n2 died at 0.0140 s although no fault killed it (exit status 137).");
   }
 
   @Test

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,12 +58,9 @@ class StretchStepsTest {
 
   private List<String> steps(Entry... evidence) {
     Guarantee lost = Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of(evidence));
-    List<String> lines = Circumstance.sentences(lost, history);
-    assertThat(lines)
-        .allMatch(Circumstance::isSentence)
-        .first()
-        .asString()
-        .contains("may not need all of its steps");
+    List<String> lines =
+        CircumstanceFinder.addedTo(lost, history).remarks().stream().map(Remark::sentence).toList();
+    assertThat(lines).first().asString().contains("may not need all of its steps");
     return lines.stream().skip(1).map(line -> line.replaceFirst(".*?: ", "")).toList();
   }
 
@@ -138,24 +137,26 @@ class StretchStepsTest {
   }
 
   @Test
-  void theSentencesCanBeReadBackWithoutTheWaits() {
+  void eachCircumstanceKeepsItsTimesAndItsWaitsApartFromWhatHappened() {
     leader("n1");
     Entry write = during(1);
     inject(0, "pause", "n2", Map.of()).run();
     leader("n2");
     Map<String, Object> crash = Map.of("text", "a kill", "first", List.of("n1", "n3"));
     line(EntryType.EVENT, new Actor.Nemesis(), "crash", crash);
-    Guarantee lost =
-        Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of(write, evidence()));
-    assertThat(Circumstance.listedIn(Circumstance.sentences(lost, history)))
-        .map(each ->
-            each.fromNanos() / 1_000_000 + "-" + each.toNanos() / 1_000_000 + " " + each.text())
+    assertThat(CircumstanceFinder.around(List.of(write, evidence()), history))
         .containsExactly(
-            "1-1 the leader n1 was killed",
-            "4-4 n1 was restarted",
-            "6-9 pause of n2",
-            "10-10 n2 replaces n1 as leader",
-            "11-11 a kill; restarted first: n1, n3");
+            new Circumstance.Stretch(1, List.of()),
+            new Circumstance.Step(
+                1,
+                1_000_000,
+                -1,
+                "the leader n1 was killed",
+                List.of("waited for reads from the leader")),
+            new Circumstance.Step(2, 4_000_000, -1, "n1 was restarted", List.of()),
+            new Circumstance.Fault("pause of n2", 6_000_000, 9_000_000, false),
+            new Circumstance.LeaderChange("n2 replaces n1 as leader", 10_000_000, false),
+            new Circumstance.Crash("a kill", 11_000_000, List.of("n1", "n3")));
   }
 
   @Test
@@ -165,7 +166,6 @@ class StretchStepsTest {
     Entry write = during(4);
     line(EntryType.EVENT, new Actor.Nemesis(), "pace", Map.of("cutShortMillis", 3L));
     assertThat(steps(write, evidence()))
-        .containsExactly(
-            "n1 was killed. Assay then ended the sequence early.", "n1 was restarted.");
+        .containsExactly("n1 was killed. Assay then ended the stretch early.", "n1 was restarted.");
   }
 }

@@ -67,7 +67,7 @@ class EarliestExamplesTest {
     Guarantee shown = check(REGISTER, OVERLAPPING_WRITES);
     assertThat(shown.reason()).contains("both the read of 7", "and the read of 8");
     assertThat(String.join(" ", shown.story()))
-        .contains("w2 and w1 overlap", "Either r3 or r4 may be the wrong one.")
+        .contains("op2 and op1 overlap", "Either op3 or op4 may be the wrong one.")
         .doesNotContain("newer");
     assertThat(shown.details()).containsEntry("ambiguous", true);
   }

@@ -72,7 +72,7 @@ class MissingAtEndTest {
     assertThat(AnomalyNames.of(checked("register")))
         .isEqualTo(lasting ? List.of("revived-key", MISSING_AT_END) : List.of("revived-key"));
     String story = String.join(" ", checked("register").story());
-    assertThat(story).contains("del2 had deleted the key");
+    assertThat(story).contains("op2 had deleted the key");
     assertThat(story.contains("n2 still lacked a delete that was acknowledged")).isEqualTo(lasting);
   }
 
@@ -113,7 +113,7 @@ class MissingAtEndTest {
     assertThat(checked("register").reason())
         .isEqualTo(
             "Not linearizable (missing-at-end) on key a: after all faults were healed, n2 still"
-                + " lacked a write that was acknowledged at 1.0 ms; 2 keys are affected.");
+                + " lacked a write that was acknowledged at 0.0010 s; 2 keys are affected.");
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.Collections;
@@ -60,13 +61,14 @@ class ReportOrderTest {
 
   @Test
   void repeatsAreLeftOutButEachCounterexampleKeepsItsSteps() {
-    String fault = "Meanwhile: kill of n1, from 1.0 ms to 2.0 ms.";
+    var kill = List.of(new Circumstance.Fault("kill of n1", 1_000_000, 2_000_000, false));
+    String fault = "Meanwhile: kill of n1, from 0.0010 s to 0.0020 s.";
     List<Guarantee> all =
         List.of(
-            violated("a", 2, "One.", "Two.", fault),
-            violated("b", 2, "One.", "Two.", fault),
-            violated("c", 2, "One.", "Three.", fault),
-            violated("d", 2).followedBy(List.of(fault)));
+            violated("a", 2, "One.", "Two.").remarking(kill),
+            violated("b", 2, "One.", "Two.").remarking(kill),
+            violated("c", 2, "One.", "Three.").remarking(kill),
+            violated("d", 2).remarking(kill));
     assertThat(ReportOrder.withoutRepeats(all))
         .extracting(Guarantee::story)
         .containsExactly(

@@ -71,13 +71,13 @@ final class GrantCheckerTest {
   @Test
   void aHolderMayKeepOthersWaitingEvenAfterAnUnknownOutcome() {
     assertValid(
-        new LeaseHistory().holds(0, 0, 100).info(0, "work", 200, 300).polls(1, 400, 60_000));
+        new LeaseHistory().holds(0, 0, 100).info(0, "alive", 200, 300).polls(1, 400, 60_000));
   }
 
   @Test
   void theLockOfAnEndedOrExpiredHolderIsFree() {
     assertStall(waiting().ended(0, 1_000), 1_000, 9_000);
-    assertStall(waiting().fail(0, "work", 900, 1_000, "expired"), 1_000, 9_000);
+    assertStall(waiting().fail(0, "alive", 900, 1_000, "expired"), 1_000, 9_000);
     assertStall(waiting().notice(0, 1_000, "expired"), 1_000, 9_000);
     assertValid(waiting().notice(0, 1_000, "disconnected"));
   }

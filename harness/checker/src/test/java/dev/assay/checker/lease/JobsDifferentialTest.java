@@ -273,7 +273,7 @@ final class JobsDifferentialTest {
               ? Map.of("token", Nil.NIL, LockStates.PERMITS, 2L)
               : Map.of("token", Nil.NIL, LockStates.SHARED, shared);
       long from = run.add(round % 4, "acquire", value, 'o', semaphore ? 1_500 : 4_000).until;
-      holds.add(new Held(from, run.add(round % 4, "work", value, 'o', 600).from, shared));
+      holds.add(new Held(from, run.add(round % 4, "alive", value, 'o', 600).from, shared));
       run.add(round % 4, "release", value, 'o', 200);
     }
     boolean violated =

@@ -134,7 +134,7 @@ final class LeaseHistory {
 
   /** The client gets the lock at once, and claims it at {@code until}. */
   LeaseHistory holds(int client, long from, long until) {
-    return ok(client, "acquire", from, from).ok(client, "work", until, until);
+    return ok(client, "acquire", from, from).ok(client, "alive", until, until);
   }
 
   LeaseHistory releases(int client, long at) {

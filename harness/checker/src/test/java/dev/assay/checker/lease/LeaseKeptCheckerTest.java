@@ -22,7 +22,7 @@ final class LeaseKeptCheckerTest {
   }
 
   private static LeaseHistory expires(LeaseHistory history) {
-    return history.fail(1, "work", 26_000, 26_000, "expired");
+    return history.fail(1, "alive", 26_000, 26_000, "expired");
   }
 
   private static String assertValid(LeaseHistory history) {
@@ -47,15 +47,15 @@ final class LeaseKeptCheckerTest {
 
   @Test
   void aFencedWriteANoticeAndANewSessionShowALossToo() {
-    assertLost(holding().fail(1, "work", 26_000, 26_000, "fenced"));
+    assertLost(holding().fail(1, "alive", 26_000, 26_000, "fenced"));
     assertLost(holding().notice(1, 26_000, "given-up"));
-    assertLost(holding().newSession(1).ok(1, "work", 26_000, 26_000));
+    assertLost(holding().newSession(1).ok(1, "alive", 26_000, 26_000));
   }
 
   @Test
   void otherErrorsAreNoLoss() {
-    assertThat(assertValid(holding().info(1, "work", 21_000, 26_000))).contains("lasted 5.0 s");
-    assertValid(holding().fail(1, "work", 26_000, 26_000, "unreachable"));
+    assertThat(assertValid(holding().info(1, "alive", 21_000, 26_000))).contains("lasted 5.0 s");
+    assertValid(holding().fail(1, "alive", 26_000, 26_000, "unreachable"));
   }
 
   private static String assertSuspected(LeaseHistory history) {
@@ -79,7 +79,7 @@ final class LeaseKeptCheckerTest {
     assertThat(assertSuspected(expires(afterFault.get())))
         .contains("No client kept a lease", "expired");
     assertThat(assertSuspected(afterFault.get().ended(1, 21_000))).contains("exit 134");
-    assertThat(assertSuspected(afterFault.get().info(1, "work", 21_000, 30_000)))
+    assertThat(assertSuspected(afterFault.get().info(1, "alive", 21_000, 30_000)))
         .contains("stopped confirming");
     assertValid(expires(afterFault.get().holds(0, 27_000, 31_000)));
     assertValid(expires(afterFault.get().fault("pause", 21_000, 25_000)));
@@ -94,7 +94,7 @@ final class LeaseKeptCheckerTest {
   void aWaiterThatRevokedItsLeaseJustAsItWasGrantedTheLockHasLostNothing() {
     LeaseHistory history = new LeaseHistory().holds(0, 0, 5_000).releases(0, 5_000);
     history.with(Map.of(LeaseKeptChecker.REVOKED, true)).ok(1, "acquire", 20_000, 20_300);
-    assertValid(history.fail(1, "work", 20_310, 20_310, "fenced"));
+    assertValid(history.fail(1, "alive", 20_310, 20_310, "fenced"));
   }
 
   @Test
@@ -128,7 +128,7 @@ final class LeaseKeptCheckerTest {
   @Test
   void aFaultLateInAHoldDoesNotUndoItsProofOfRenewal() {
     LeaseHistory history = new LeaseHistory().holds(0, 0, 5_000).fault("pause", 6_000, 7_000);
-    assertThat(assertValid(history.ok(0, "work", 8_000, 8_000))).contains("lasted 8.0 s");
+    assertThat(assertValid(history.ok(0, "alive", 8_000, 8_000))).contains("lasted 8.0 s");
   }
 
   @Test
@@ -149,14 +149,14 @@ final class LeaseKeptCheckerTest {
   @Test
   void starvationExcusesALoss() {
     assertValid(lost().starved(22_000, 23_000));
-    assertValid(expires(holding().ok(1, "work", 21_499, 22_000)));
+    assertValid(expires(holding().ok(1, "alive", 21_499, 22_000)));
   }
 
   @Test
   void aSlowClaimIsNoExcuseIfItIsOldOrAnotherClients() {
-    assertLost(expires(holding().ok(1, "work", 21_000, 21_999)));
-    assertLost(expires(holding().ok(1, "work", 24_000, 24_500)));
-    assertLost(lost().on("l1").holds(2, 23_000, 23_000).ok(2, "work", 24_000, 25_000));
+    assertLost(expires(holding().ok(1, "alive", 21_000, 21_999)));
+    assertLost(expires(holding().ok(1, "alive", 24_000, 24_500)));
+    assertLost(lost().on("l1").holds(2, 23_000, 23_000).ok(2, "alive", 24_000, 25_000));
   }
 
   @Test

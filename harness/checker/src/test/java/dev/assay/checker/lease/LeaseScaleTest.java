@@ -32,7 +32,7 @@ final class LeaseScaleTest {
         history.holds(other, at + 2_500, at + 2_600).releases(other, at + 2_700);
       }
       for (int claim = 0; claim < 13; claim++) {
-        history.ok(holder, "work", at + 3_100 + 100L * claim, at + 3_110 + 100L * claim);
+        history.ok(holder, "alive", at + 3_100 + 100L * claim, at + 3_110 + 100L * claim);
       }
       history.releases(holder, at + 4_900);
     }

@@ -42,8 +42,8 @@ final class LockStatesTest {
   @Test
   void aHoldEndsInOneOfFourWays() {
     LeaseHistory history = new LeaseHistory();
-    history.holds(0, 0, 1).info(0, "work", 2, 3).info(0, "release", 4, 9);
-    history.holds(1, 10, 11).fail(1, "work", 12, 13, "expired");
+    history.holds(0, 0, 1).info(0, "alive", 2, 3).info(0, "release", 4, 9);
+    history.holds(1, 10, 11).fail(1, "alive", 12, 13, "expired");
     history.holds(2, 20, 21).ended(2, 22).holds(3, 30, 31);
     var holds = LockStates.holds(history.entries());
     assertThat(holds)

@@ -124,9 +124,9 @@ final class RandomLeases {
       long from = now + briefly();
       now = from + briefly();
       if (random.nextInt(5) == 0) {
-        history.info(client, "work", from, now);
+        history.info(client, "alive", from, now);
       } else {
-        history.ok(client, "work", from, now);
+        history.ok(client, "alive", from, now);
         work.add(new Call(client, grant.key, from, now, true));
       }
     }
@@ -137,7 +137,7 @@ final class RandomLeases {
             : random.nextInt(40) == 0 ? LockStates.End.CLIENT_ENDED : LockStates.End.RELEASED;
     holds.add(new Held(grant, work, now, end));
     if (lost && random.nextBoolean()) {
-      history.fail(client, "work", now, now, "expired");
+      history.fail(client, "alive", now, now, "expired");
     } else if (lost) {
       history.notice(client, now, "expired");
     } else if (end == LockStates.End.CLIENT_ENDED) {

@@ -155,7 +155,7 @@ final class UnnoticedLossesTest {
   /** Client 1 gets the lock at {@code granted}, and client 0 still claims it at {@code claimed}. */
   private static Guarantee overlap(LeaseHistory history, long granted, long claimed) {
     history.holds(0, 1_000, 1_100).holds(1, granted, granted + 10).releases(1, granted + 20);
-    history.ok(0, "work", granted + 30, granted + 30).ok(0, "work", claimed, claimed);
+    history.ok(0, "alive", granted + 30, granted + 30).ok(0, "alive", claimed, claimed);
     return history.releases(0, LAST).check(new MutualExclusionChecker());
   }
 
@@ -166,7 +166,7 @@ final class UnnoticedLossesTest {
     assertThat(overlap(pause.apply(run()), 6_000, 12_000).verdict()).isEqualTo(Verdict.VALID);
     assertThat(overlap(pause.apply(run()), 2_900, 12_000).verdict()).isEqualTo(Verdict.INVALID);
     assertThat(String.join(" ", overlap(pause.apply(run()), 6_000, 12_001).story()))
-        .contains("still alive at 12001.0 ms", "A fault excuses its earlier claims");
+        .contains("still alive at 12.0010 s", "A fault excuses its earlier claims");
   }
 
   @Test
@@ -199,9 +199,9 @@ final class UnnoticedLossesTest {
   private static Verdict secondLeader(long asked, long answered, long claimed) {
     LeaseHistory history = run().fault("client-pause", 0, 2_000, 9_000);
     history.with(Map.of("candidate", 0L, "epoch", Nil.NIL)).ok(0, "campaign", 1_000, 1_000);
-    history.ok(0, "lead", asked, answered).ok(0, "publish", claimed, claimed);
+    history.ok(0, "lead", asked, answered).ok(0, "alive", claimed, claimed);
     history.with(Map.of("candidate", 1L, "epoch", Nil.NIL)).ok(1, "campaign", 1_500, 1_500);
-    history.ok(1, "lead", 5_000, 5_000).ok(1, "publish", LAST, LAST);
+    history.ok(1, "lead", 5_000, 5_000).ok(1, "alive", LAST, LAST);
     return history.check(ElectionCheckers.all().getFirst()).verdict();
   }
 

@@ -39,15 +39,15 @@ class DeadEndGraphTest {
     assertThat(graph.title()).isEqualTo("Not linearizable: key x");
     assertThat(graph.nodes())
         .containsExactly(
-            new Node(List.of("nothing yet", "state null"), false),
-            new Node(List.of("w1", "state 1"), false),
+            new Node(List.of("nothing yet", "state nil"), false),
+            new Node(List.of("op1", "state 1"), false),
             new Node(
-                List.of("w1, w2", "state 2", "r3 (read of 1) is not possible in this state"),
+                List.of("op1, op2", "state 2", "op3 (read of 1) is not possible in this state"),
                 true));
     assertThat(graph.edges())
         .containsExactlyInAnyOrder(
-            new Edge(0, 1, "w1: write of 1 by process 1 on n1"),
-            new Edge(1, 2, "w2: write of 2 by process 2 on n2"));
+            new Edge(0, 1, "op1: write of 1 by process 1 on n1"),
+            new Edge(1, 2, "op2: write of 2 by process 2 on n2"));
   }
 
   @Test
@@ -68,7 +68,7 @@ class DeadEndGraphTest {
         .isNotEmpty()
         .allMatch(node -> node.lines().toString().contains("is not possible in this state"));
     assertThat(graph.nodes().toString())
-        .contains("must follow r3, which completed before it began");
+        .contains("must follow op3, which completed before it began");
   }
 
   @Test

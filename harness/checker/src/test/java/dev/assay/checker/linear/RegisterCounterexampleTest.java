@@ -45,8 +45,8 @@ class RegisterCounterexampleTest {
     assertThat(guarantee.anomaly()).isEqualTo("stale-read");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("However, w2 had been acknowledged at 163.0 ms, before r3 began at 164.0 ms")
-        .contains("After w1 then w2, the state is 2, and r3 (read of 1) cannot come next.");
+        .contains("However, op2 had been acknowledged at 0.1630 s, before op3 began at 0.1640 s")
+        .contains("After op1 then op2, the state is 2, and op3 (read of 1) cannot come next.");
     assertThat(guarantee.reason()).contains("stale-read", "key x", "process 3 on n0");
     KnownSteps.lead(guarantee);
     assertThat(guarantee.known())
@@ -139,8 +139,8 @@ class RegisterCounterexampleTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("wrote the value expected by c1 are not shown")
-        .contains("both c2 and c3 claim to have changed the state from 160");
+        .contains("wrote the value expected by op1 are not shown")
+        .contains("both op2 and op3 claim to have changed the state from 160");
   }
 
   @Test

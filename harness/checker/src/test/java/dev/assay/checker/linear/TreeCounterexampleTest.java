@@ -83,8 +83,8 @@ class TreeCounterexampleTest {
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
         .contains("set of /d/n3 to \"data 11 of 3\", version 11 by process 2")
-        .contains("However, s2 had been acknowledged at")
-        .contains("the state is \"data 11 of 3\", version 11, and g3")
+        .contains("However, op2 had been acknowledged at")
+        .contains("the state is \"data 11 of 3\", version 11, and op3")
         .doesNotContain("n5");
     assertThat(guarantee.reason()).contains("get of /d/n3 (returned \"data 10 of 3\", version 10)");
   }
@@ -123,7 +123,7 @@ class TreeCounterexampleTest {
     assertThat(guarantee.anomaly()).isEqualTo("double-cas");
     assertThat(guarantee.evidence()).hasSize(6);
     assertThat(guarantee.story().toString())
-        .contains("wrote the value expected by s1 are not shown")
+        .contains("wrote the value expected by op1 are not shown")
         .contains("claim to have changed the state from version 1")
         .doesNotContain("/b");
   }

@@ -165,6 +165,6 @@ class UniqueCounterTest {
     assertThat(checker.decide(history, LIMITS)).isEqualTo(Verdict.INVALID);
     Guarantee guarantee = checker.check(history, LIMITS).getFirst();
     assertThat(guarantee.evidence()).hasSize(4);
-    assertThat(guarantee.story().getLast()).contains("After r1, the state is");
+    assertThat(guarantee.story().getLast()).contains("After op1, the state is");
   }
 }

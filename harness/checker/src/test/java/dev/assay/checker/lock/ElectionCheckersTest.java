@@ -30,8 +30,8 @@ class ElectionCheckersTest {
 
   private static final String FIRST_PUBLISHES =
       """
-      1/n1 a invoke publish e {'epoch':5,'item':7}
-      1/n1 a %s     publish e {'epoch':5,'item':7}
+      1/n1 a invoke alive e {'epoch':5,'item':7}
+      1/n1 a %s     alive e {'epoch':5,'item':7}
       """;
 
   private static Guarantee judge(int checker, String table) {
@@ -66,11 +66,11 @@ class ElectionCheckersTest {
     expect(table, Verdict.INVALID, "two-leaders");
     assertThat(judge(0, table).reason())
         .isEqualTo(
-            "Two clients are the leader on key e at 7.0 ms: process 1 on n1 (since 5.0 ms) and"
+            "Two clients are the leader on key e at 0.0070 s: process 1 on n1 (since 0.0050 s) and"
                 + " process 2 on n2.");
     assertThat(judge(0, table).story().getLast())
         .isEqualTo(
-            "However, process 2 on n2 became the leader on key e, from 6.0 ms to 7.0 ms, with"
+            "However, process 2 on n2 became the leader on key e, from 0.0060 s to 0.0070 s, with"
                 + " epoch 6 in session b, while process 1 was still the leader.");
   }
 
@@ -127,8 +127,8 @@ class ElectionCheckersTest {
   void workOfAnEarlierEpochIsNotAcceptedAfterThatOfALaterOne() {
     String later =
         """
-        2/n2 b invoke publish e {'epoch':6,'item':8}
-        2/n2 b ok     publish e {'epoch':6,'item':8}
+        2/n2 b invoke alive e {'epoch':6,'item':8}
+        2/n2 b ok     alive e {'epoch':6,'item':8}
         """;
     Guarantee stale = judge(1, FIRST + later + FIRST_PUBLISHES.formatted("ok"));
     assertThat(stale.name()).isEqualTo("fenced");
@@ -146,7 +146,7 @@ class ElectionCheckersTest {
   @Test
   void aMalformedHistoryIsUnknown() {
     assertThat(judge(0, FIRST + "1 a invoke acquire e {'item':5}").reason())
-        .contains("expected campaign, lead, publish, resign");
+        .contains("expected campaign, lead, alive, resign");
     assertThat(judge(0, FIRST + "3 c invoke lead e {'item':5}\n3 c ok lead e {'epoch':5}").reason())
         .contains("the field candidate is missing");
   }

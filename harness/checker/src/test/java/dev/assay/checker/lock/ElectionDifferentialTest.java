@@ -68,7 +68,7 @@ class ElectionDifferentialTest {
       }
       Long epoch = leaders.get(process);
       if (epoch != null && dice.nextInt(4) > 0) {
-        return new RandomPlay.Call("publish", null, Map.of("epoch", epoch));
+        return new RandomPlay.Call("alive", null, Map.of("epoch", epoch));
       }
       String f = epoch != null || dice.nextInt(9) == 0 ? "resign" : "lead";
       return new RandomPlay.Call(f, null, Map.of("candidate", candidate));

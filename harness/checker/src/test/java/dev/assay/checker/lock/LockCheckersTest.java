@@ -40,8 +40,8 @@ class LockCheckersTest {
             1 a ok acquire - {'token':5}
             2 b invoke acquire -
             2 b fail acquire -
-            1 a invoke work - {'token':5}
-            1 a ok work - {'token':5}
+            1 a invoke alive - {'token':5}
+            1 a ok alive - {'token':5}
             1 a invoke release -
             1 a ok release -
             2 b invoke acquire -
@@ -60,22 +60,22 @@ class LockCheckersTest {
             1/n1 a ok acquire - {'token':5}
             2/n2 b invoke acquire -
             2/n2 b ok acquire - {'token':6}
-            1/n1 a invoke work - {'token':5}
-            1/n1 a ok work - {'token':5}
+            1/n1 a invoke alive - {'token':5}
+            1/n1 a ok alive - {'token':5}
             """);
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Two clients hold the lock at 3.0 ms: process 1 on n1 (since 1.0 ms) and process 2 on"
-                + " n2.");
+            "Two clients hold the lock at 0.0030 s: process 1 on n1 (since 0.0010 s) and process 2"
+                + " on n2.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 acquired the lock, from 0.0 ms to 1.0 ms, with token 5 in"
+            "Process 1 on n1 acquired the lock, from 0.0000 s to 0.0010 s, with token 5 in"
                 + " session a.",
-            "Session a was still alive at 4.0 ms: its work operation began then and"
+            "Session a was still alive at 0.0040 s: its alive operation began then and"
                 + " succeeded.",
             "That session had not yet invoked release when the other client's request succeeded.",
-            "However, process 2 on n2 acquired the lock, from 2.0 ms to 3.0 ms, with token"
+            "However, process 2 on n2 acquired the lock, from 0.0020 s to 0.0030 s, with token"
                 + " 6 in session b, while process 1 was still the holder.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
@@ -89,8 +89,8 @@ class LockCheckersTest {
         1 a invoke acquire -
         2 b invoke acquire -
         2 b ok acquire - {'token':5}
-        3 a invoke work - {'token':5}
-        3 a ok work - {'token':5}
+        3 a invoke alive - {'token':5}
+        3 a ok alive - {'token':5}
         1 a ok acquire - {'token':6}
         """;
     expect(exclusion(table), Verdict.UNKNOWN, "");
@@ -98,14 +98,14 @@ class LockCheckersTest {
         exclusion(
             table
                 + """
-                2 b invoke work - {'token':5}
-                2 b ok work - {'token':5}
+                2 b invoke alive - {'token':5}
+                2 b ok alive - {'token':5}
                 """);
     expect(guarantee, Verdict.INVALID, "two-holders");
     assertThat(guarantee.story().getLast())
         .endsWith(
-            ". That session was alive too: its work operation began at 3.0 ms and succeeded. So"
-                + " process 1 cannot have finished as the holder before 2.0 ms, when process 2"
+            ". That session was alive too: its alive operation began at 0.0030 s and succeeded. So"
+                + " process 1 cannot have finished as the holder before 0.0020 s, when process 2"
                 + " became the holder.");
   }
 
@@ -115,17 +115,17 @@ class LockCheckersTest {
         """
         1 a invoke acquire -
         1 a ok acquire - {'token':5}
-        1 a invoke work - {'token':5}
-        1 a ok work - {'token':5}
+        1 a invoke alive - {'token':5}
+        1 a ok alive - {'token':5}
         2 b invoke acquire -
         2 b ok acquire - {'token':6}
-        1 a invoke work - {'token':5}
+        1 a invoke alive - {'token':5}
         """;
     expect(exclusion(table), Verdict.VALID, "");
-    expect(exclusion(table + "1 a info work - {'token':5}"), Verdict.VALID, "");
-    expect(exclusion(table + "1 a fail work - {'token':5}"), Verdict.VALID, "");
-    expect(exclusion(table + "1 c ok work - {'token':5}"), Verdict.VALID, "");
-    expect(exclusion(table + "1 a ok work - {'token':5}"), Verdict.INVALID, "two-holders");
+    expect(exclusion(table + "1 a info alive - {'token':5}"), Verdict.VALID, "");
+    expect(exclusion(table + "1 a fail alive - {'token':5}"), Verdict.VALID, "");
+    expect(exclusion(table + "1 c ok alive - {'token':5}"), Verdict.VALID, "");
+    expect(exclusion(table + "1 a ok alive - {'token':5}"), Verdict.INVALID, "two-holders");
   }
 
   @Test
@@ -140,8 +140,8 @@ class LockCheckersTest {
               2 b invoke acquire -
               2 b ok acquire - {'token':6}
               1 a %s release -
-              3 a invoke work - {'token':5}
-              3 a ok work - {'token':5}
+              3 a invoke alive - {'token':5}
+              3 a ok alive - {'token':5}
               """
                   .formatted(end));
       expect(guarantee, Verdict.VALID, "");
@@ -172,19 +172,19 @@ class LockCheckersTest {
         2 b invoke acquire -
         1 a ok acquire - {'token':5}
         2 b ok acquire - {'token':6}
-        1 a invoke work - {'token':5}
-        1 a ok work - {'token':5}
+        1 a invoke alive - {'token':5}
+        1 a ok alive - {'token':5}
         """;
     expect(exclusion(table), Verdict.VALID, "");
     Guarantee guarantee =
         exclusion(
             table
                 + """
-                2 b invoke work - {'token':6}
-                2 b ok work - {'token':6}
+                2 b invoke alive - {'token':6}
+                2 b ok alive - {'token':6}
                 """);
     expect(guarantee, Verdict.INVALID, "two-holders");
-    assertThat(guarantee.story().getLast()).endsWith("At 3.0 ms both clients held the lock.");
+    assertThat(guarantee.story().getLast()).endsWith("At 0.0030 s both clients held the lock.");
   }
 
   @Test
@@ -196,8 +196,8 @@ class LockCheckersTest {
             1 a ok acquire - {'token':5}
             1 a invoke acquire -
             1 a ok acquire - {'token':6}
-            1 a invoke work - {'token':6}
-            1 a ok work - {'token':6}
+            1 a invoke alive - {'token':6}
+            1 a ok alive - {'token':6}
             """),
         Verdict.INVALID,
         "two-holders");
@@ -216,8 +216,8 @@ class LockCheckersTest {
             4 d ok release y
             2 b invoke acquire x
             2 b ok acquire x {'token':7}
-            1 a invoke work x {'token':5}
-            1 a ok work x {'token':5}
+            1 a invoke alive x {'token':5}
+            1 a ok alive x {'token':5}
             """),
         Verdict.INVALID,
         "two-holders");
@@ -231,10 +231,10 @@ class LockCheckersTest {
         1 %s ok acquire - {'token':5}
         2 b invoke acquire -
         2 b ok acquire - {'token':6}
-        1 a invoke work - {'token':5}
-        1 a ok work - {'token':5}
-        2 b invoke work - {'token':6}
-        2 b ok work - {'token':6}
+        1 a invoke alive - {'token':5}
+        1 a ok alive - {'token':5}
+        2 b invoke alive - {'token':6}
+        2 b ok alive - {'token':6}
         """;
     expect(exclusion(table.formatted("z", "a")), Verdict.VALID, "");
     expect(exclusion(table.formatted("-", "-")), Verdict.VALID, "");
@@ -270,8 +270,8 @@ class LockCheckersTest {
             1 a ok acquire x {'token':5}
             2 b invoke acquire y
             2 b ok acquire y {'token':4}
-            1 a invoke work x {'token':5}
-            1 a ok work x {'token':5}
+            1 a invoke alive x {'token':5}
+            1 a ok alive x {'token':5}
             """),
         Verdict.UNKNOWN,
         "");
@@ -286,8 +286,8 @@ class LockCheckersTest {
             1 a ok acquire x {'shared':true,'token':null}
             2 b invoke acquire x {'shared':true}
             2 b ok acquire x {'shared':true,'token':null}
-            1 a invoke work x {'token':null}
-            1 a ok work x {'token':null}
+            1 a invoke alive x {'token':null}
+            1 a ok alive x {'token':null}
             """);
     expect(result, Verdict.UNKNOWN, "");
     assertThat(result.reason()).startsWith("Only readers acquired a lock");
@@ -309,19 +309,20 @@ class LockCheckersTest {
         .contains("no holder proved that its session was still alive");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
         .contains("index 1: the value of acquire is not a map");
-    assertThat(exclusion("1 - invoke read -").reason()).contains("expected acquire, work, release");
+    assertThat(exclusion("1 - invoke read -").reason())
+        .contains("expected acquire, alive, release");
   }
 
   @Test
   void workUnderALowerTokenAfterAHigherOneIsThatOfAStaleHolder() {
     String table =
         """
-        2 - invoke work - {'token':6}
-        2 - ok work - {'token':6}
-        1 - invoke work - {'token':5}
-        1 - %s work - {'token':5}
-        2 - invoke work - {'token':7}
-        2 - ok work - {'token':7}
+        2 - invoke alive - {'token':6}
+        2 - ok alive - {'token':6}
+        1 - invoke alive - {'token':5}
+        1 - %s alive - {'token':5}
+        2 - invoke alive - {'token':7}
+        2 - ok alive - {'token':7}
         """;
     expect(fencing(table.formatted("fail")), Verdict.VALID, "");
     expect(fencing(table.formatted("info")), Verdict.VALID, "");
@@ -333,9 +334,9 @@ class LockCheckersTest {
                 + " token 6.");
     assertThat(guarantee.story())
         .containsExactly(
-            "The resource accepted a request with token 6 from process 2, from 0.0 ms to"
-                + " 1.0 ms.",
-            "Then process 1 sent a request with token 5 at 2.0 ms.",
+            "The resource accepted a request with token 6 from process 2, from 0.0000 s to"
+                + " 0.0010 s.",
+            "Then process 1 sent a request with token 5 at 0.0020 s.",
             "However, the resource accepted the second request too, although its token was"
                 + " lower and its sender had been superseded.");
   }
@@ -345,10 +346,10 @@ class LockCheckersTest {
     expect(
         fencing(
             """
-            1 - invoke work - {'token':5}
-            2 - invoke work - {'token':6}
-            2 - ok work - {'token':6}
-            1 - ok work - {'token':5}
+            1 - invoke alive - {'token':5}
+            2 - invoke alive - {'token':6}
+            2 - ok alive - {'token':6}
+            1 - ok alive - {'token':5}
             """),
         Verdict.VALID,
         "");
@@ -360,10 +361,10 @@ class LockCheckersTest {
     expect(
         fencing(
             """
-            1 - invoke work - {'token':5}
-            1 - ok work - {'token':5}
-            1 - invoke work other {'token':6}
-            1 - ok work other {'token':6}
+            1 - invoke alive - {'token':5}
+            1 - ok alive - {'token':5}
+            1 - invoke alive other {'token':6}
+            1 - ok alive other {'token':6}
             """),
         Verdict.UNKNOWN,
         "");
@@ -375,14 +376,14 @@ class LockCheckersTest {
         """
         1 a invoke acquire -
         1 a ok acquire - {'token':5}
-        1 a invoke work - {'token':5}
-        1 a ok work - {'token':5}
+        1 a invoke alive - {'token':5}
+        1 a ok alive - {'token':5}
         2 b invoke acquire -
         2 b ok acquire - {'token':6}
-        2 b invoke work - {'token':6}
-        2 b ok work - {'token':6}
-        1 a invoke work - {'token':5}
-        1 a ok work - {'token':5,'unwritten':'fenced'}
+        2 b invoke alive - {'token':6}
+        2 b ok alive - {'token':6}
+        1 a invoke alive - {'token':5}
+        1 a ok alive - {'token':5,'unwritten':'fenced'}
         """;
     expect(exclusion(table), Verdict.INVALID, "two-holders");
     expect(fencing(table), Verdict.VALID, "");

@@ -60,7 +60,7 @@ class LockDifferentialTest {
         believed.remove(process);
         return new RandomPlay.Call("release", null, null);
       }
-      return new RandomPlay.Call("work", null, Map.of("token", token));
+      return new RandomPlay.Call("alive", null, Map.of("token", token));
     }
 
     @Override

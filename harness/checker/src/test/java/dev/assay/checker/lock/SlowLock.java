@@ -118,8 +118,8 @@ final class SlowLock {
   }
 
   boolean fenced() {
-    for (OperationRecord left : ok("work")) {
-      for (OperationRecord right : ok("work")) {
+    for (OperationRecord left : ok("alive")) {
+      for (OperationRecord right : ok("alive")) {
         if (left.returnIndex() < right.invoke().index()
             && Values.number(left.invoke(), "token") > Values.number(right.invoke(), "token")) {
           return false;

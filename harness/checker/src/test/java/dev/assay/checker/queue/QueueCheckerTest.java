@@ -153,13 +153,13 @@ class QueueCheckerTest {
         .isEqualTo("The element 1 of q is lost, although its enqueue was acknowledged.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 enqueued the element 1 of q, from 0.0 ms to 1.0 ms; the"
+            "Process 1 on n1 enqueued the element 1 of q, from 0.0000 s to 0.0010 s; the"
                 + " enqueue was acknowledged.",
             "No dequeue returned the element.",
-            "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which began"
+            "However, the dequeue by process 3 on n3, from 0.0060 s to 0.0070 s, which began"
                 + " after the acknowledgement, found the queue empty.",
-            "Before that, the dequeue by process 3 on n3, from 4.0 ms to 5.0 ms, had passed over"
-                + " the element.");
+            "Before that, the dequeue by process 3 on n3, from 0.0040 s to 0.0050 s, had passed"
+                + " over the element.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
         .containsExactly(0L, 1L, 4L, 5L, 6L, 7L);
@@ -232,14 +232,14 @@ class QueueCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 enqueued the element 1, from 0.0 ms to 1.0 ms; the enqueue was"
+            "Process 1 enqueued the element 1, from 0.0000 s to 0.0010 s; the enqueue was"
                 + " acknowledged.",
-            "Then process 2 tried to enqueue the element 2, begun at 2.0 ms; the outcome is"
+            "Then process 2 tried to enqueue the element 2, begun at 0.0020 s; the outcome is"
                 + " unknown.",
-            "However, the dequeue by process 3, from 4.0 ms to 5.0 ms, returned the later"
+            "However, the dequeue by process 3, from 0.0040 s to 0.0050 s, returned the later"
                 + " element.",
             "The earlier element was returned afterwards, by the dequeue by process 3, from"
-                + " 6.0 ms to 7.0 ms.");
+                + " 0.0060 s to 0.0070 s.");
   }
 
   @Test

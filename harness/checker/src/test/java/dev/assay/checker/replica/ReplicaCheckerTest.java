@@ -90,9 +90,9 @@ class ReplicaCheckerTest {
                 + " other mtime 1.");
     assertThat(guarantee.story())
         .containsExactly(
-            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a (last changed at zxid"
-                + " 7) with mtime 120.",
-            "However, the look by process 2 on n2, from 4.0 ms to 5.0 ms, showed the same znode"
+            "The inspect by process 1 on n1, from 0.0000 s to 0.0010 s, showed /a (last changed at"
+                + " zxid 7) with mtime 120.",
+            "However, the look by process 2 on n2, from 0.0040 s to 0.0050 s, showed the same znode"
                 + " (last changed at zxid 7) with mtime 1, although the same zxid must mean the"
                 + " same state.");
     assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 4L, 5L);
@@ -129,10 +129,10 @@ class ReplicaCheckerTest {
     expect(guarantee, Verdict.INVALID, "missing");
     assertThat(guarantee.story())
         .containsExactly(
-            "The inspect by process 1 on n1, from 0.0 ms to 1.0 ms, showed /a, a"
+            "The inspect by process 1 on n1, from 0.0000 s to 0.0010 s, showed /a, a"
                 + " persistent znode created at zxid 5.",
             "No client deleted that znode.",
-            "However, the inspect by process 2 on n2, from 2.0 ms to 3.0 ms, which began"
+            "However, the inspect by process 2 on n2, from 0.0020 s to 0.0030 s, which began"
                 + " later, did not show /a.");
   }
 

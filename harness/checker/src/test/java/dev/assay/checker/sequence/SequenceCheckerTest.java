@@ -78,13 +78,13 @@ class SequenceCheckerTest {
             """);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "The number 4 of q was issued twice: to process 1 on n1, from 0.0 ms to 1.0 ms, and to"
-                + " process 2 on n2, from 4.0 ms to 5.0 ms.");
+            "The number 4 of q was issued twice: to process 1 on n1, from 0.0000 s to 0.0010 s, and"
+                + " to process 2 on n2, from 0.0040 s to 0.0050 s.");
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 1 on n1 was given the number 4 of q, from 0.0 ms to 1.0 ms.",
-            "Then process 1 on n1 asked to drop the number 4, from 2.0 ms to 3.0 ms.",
-            "However, process 2 on n2 was given the number 4 of q, from 4.0 ms to 5.0 ms,"
+            "Process 1 on n1 was given the number 4 of q, from 0.0000 s to 0.0010 s.",
+            "Then process 1 on n1 asked to drop the number 4, from 0.0020 s to 0.0030 s.",
+            "However, process 2 on n2 was given the number 4 of q, from 0.0040 s to 0.0050 s,"
                 + " although numbers must be unique.");
     assertThat(guarantee.evidence())
         .extracting(Entry::index)
@@ -119,8 +119,8 @@ class SequenceCheckerTest {
             """);
     assertThat(guarantee.story())
         .containsExactly(
-            "Process 3 was given the number 11, from 2.0 ms to 3.0 ms.",
-            "Then process 2 requested the next number at 4.0 ms.",
+            "Process 3 was given the number 11, from 0.0020 s to 0.0030 s.",
+            "Then process 2 requested the next number at 0.0040 s.",
             "However, process 2 was given the smaller number 7.");
   }
 

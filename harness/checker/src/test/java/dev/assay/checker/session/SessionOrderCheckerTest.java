@@ -77,7 +77,7 @@ class SessionOrderCheckerTest {
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
             "Session 0xa wrote 5 to key x (request 1 of a batch by process 1 on n1, from"
-                + " 2.0 ms to 3.0 ms); the write was acknowledged as version 4.");
+                + " 0.0020 s to 0.0030 s); the write was acknowledged as version 4.");
     assertThat(guarantee.evidence()).hasSize(2);
   }
 

@@ -82,7 +82,7 @@ class SetDifferentialTest {
 
   private static Entry line(
       long index, EntryType type, Actor actor, String f, @Nullable Object value) {
-    String node = actor instanceof Actor.Client(int process) ? "n" + process % NODES : null;
+    String node = actor instanceof Actor.Client(int process, _) ? "n" + process % NODES : null;
     return Entry.line(index, type, actor, f, value).withTime(index * 1_000_000).withNode(node);
   }
 

@@ -87,8 +87,8 @@ class WatchCheckerTest {
                 + " (version 3), and later value 6 (version 4).");
     assertThat(guarantee.story().getFirst())
         .isEqualTo(
-            "Session 0xa set a watch on x (the observe by process 1 on n2, from 5.0 ms"
-                + " to 6.0 ms) and saw value 5 (version 3).");
+            "Session 0xa set a watch on x (the observe by process 1 on n2, from 0.0050 s"
+                + " to 0.0060 s) and saw value 5 (version 3).");
     assertThat(guarantee.evidence()).hasSize(4);
     expect(
         "missed",
@@ -169,7 +169,7 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("twice", table + "1 0xa event watch x {'change':'data-changed'}");
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 10.0 ms that the data of x changed, but had set no new"
+            "Session 0xa was notified at 0.0100 s that the data of x changed, but had set no new"
                 + " watch since the previous notification.");
     assertThat(guarantee.story()).hasSize(3);
   }
@@ -209,7 +209,7 @@ class WatchCheckerTest {
     Guarantee guarantee = expect("before-data", table.formatted("5", 3));
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 7.0 ms that the data of x changed, but then"
+            "Session 0xa was notified at 0.0070 s that the data of x changed, but then"
                 + " still saw value 5 (version 3).");
     assertThat(guarantee.evidence()).hasSize(5);
     expect("before-data", table.formatted("4", 2));

@@ -46,14 +46,14 @@ class WatchOrderTest {
     Guarantee guarantee = expect("ordered", changed + TOLD_OF_Y + TOLD_OF_X);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa was notified at 13.0 ms that the data of y changed, but had not"
+            "Session 0xa was notified at 0.0130 s that the data of y changed, but had not"
                 + " yet been notified of an earlier change: x was written.");
     assertThat(guarantee.story())
         .hasSize(5)
         .contains(
-            "Then x was changed by the write by process 2 on n2, from 9.0 ms to 10.0 ms.",
-            "Then y was changed by the write by process 2 on n2, from 11.0 ms to 12.0"
-                + " ms, or by a later operation.");
+            "Then x was changed by the write by process 2 on n2, from 0.0090 s to 0.0100 s.",
+            "Then y was changed by the write by process 2 on n2, from 0.0110 s to 0.0120"
+                + " s, or by a later operation.");
     assertThat(guarantee.evidence()).hasSize(9);
     expect("ordered", changed + TOLD_OF_Y);
   }
@@ -137,7 +137,7 @@ class WatchOrderTest {
     Guarantee guarantee = expect("missed", changed + own);
     assertThat(guarantee.reason())
         .isEqualTo(
-            "Session 0xa saw a later change at 12.0 ms, but had not yet been notified that x was"
+            "Session 0xa saw a later change at 0.0120 s, but had not yet been notified that x was"
                 + " written.");
     assertThat(guarantee.story()).hasSize(4);
     assertThat(guarantee.evidence()).hasSize(6);

@@ -156,7 +156,7 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
         .entries()
         .stream()
         .flatMap(it ->
-            it.actor() instanceof Actor.Client(int process)
+            it.actor() instanceof Actor.Client(int process, _)
                 ? Stream.of(process % all)
                 : Stream.empty())
         .distinct()

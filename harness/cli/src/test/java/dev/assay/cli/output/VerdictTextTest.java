@@ -164,7 +164,7 @@ final class VerdictTextTest {
             Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")));
     assertThat(text(run))
         .contains(
-            "pace: 2 sequences of faults and 1 election in 1.5 s",
+            "pace: 2 stretches of faults and 1 election in 1.5 s",
             "; an election took 300 ms; ended early: n1 died\n");
     assertThat(run.unavailable()).containsOnlyKeys("pause");
     assertThat(run.json()).containsKey("pace");

@@ -339,7 +339,7 @@ public final class Generators {
 
     @Override
     public Generator update(Context context, Entry entry) {
-      boolean mine = entry.actor() instanceof Actor.Client(int number) && number == process;
+      boolean mine = entry.actor() instanceof Actor.Client(int number, _) && number == process;
       if (!mine || !entry.type().completes()) {
         return this;
       }
@@ -410,7 +410,7 @@ public final class Generators {
 
     @Override
     public Generator update(Context context, Entry entry) {
-      if (parts.isEmpty() || !(entry.actor() instanceof Actor.Client(int process))) {
+      if (parts.isEmpty() || !(entry.actor() instanceof Actor.Client(int process, _))) {
         return this;
       }
       int part = partOf(context, process);

@@ -61,7 +61,9 @@ public enum ClientRole {
       case WAITER -> view.locks().waiters();
       case CLIENT, ALL -> IntStream.range(0, view.count()).boxed().toList();
       case ACQUIRER, RELEASER ->
-          latest != null && latest.actor() instanceof Actor.Client(int it) && begins(latest, view)
+          latest != null
+                  && latest.actor() instanceof Actor.Client(int it, _)
+                  && begins(latest, view)
               ? List.of(it % view.count())
               : List.of();
     };

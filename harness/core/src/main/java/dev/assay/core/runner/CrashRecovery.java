@@ -76,7 +76,8 @@ public final class CrashRecovery implements Execution {
   private ClientStage stage(int unusedProcess, Generator generator, Journal into, Runnable done) {
     int unused =
         before.stream()
-            .mapToInt(each -> each.actor() instanceof Actor.Client(int process) ? process + 1 : 0)
+            .mapToInt(
+                each -> each.actor() instanceof Actor.Client(int process, _) ? process + 1 : 0)
             .max()
             .orElse(0);
     int first = Math.ceilDiv(Math.max(unused, unusedProcess), nodes.size()) * nodes.size();

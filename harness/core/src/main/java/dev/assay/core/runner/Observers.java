@@ -15,7 +15,7 @@ final class Observers {
   private static final int EXTRA = 2;
 
   /** Their process numbers start near this one, far from those of the clients. */
-  private static final int FIRST_PROCESS = 1_000_000;
+  private static final int FIRST_PROCESS = Actor.Client.FIRST_OBSERVER;
 
   private Observers() {}
 
@@ -35,7 +35,7 @@ final class Observers {
         tracker.observers(
             new Seed(parts.spec().seed()).fork("observers"),
             (entry, notice) -> {
-              if (entry.actor() instanceof Actor.Client(int process)) {
+              if (entry.actor() instanceof Actor.Client(int process, _)) {
                 var _ = journal.noticed(process, String.valueOf(entry.node()), "", notice);
               }
             });

@@ -51,7 +51,7 @@ record Probes(Operation probe, Generator needed, int slot, long dueNanos) implem
     Generator updated = needed.update(context, entry);
     return slot < 0
             && entry.type() == EntryType.OK
-            && entry.actor() instanceof Actor.Client(int process)
+            && entry.actor() instanceof Actor.Client(int process, _)
         ? new Probes(probe, updated, process % context.slots(), context.nowNanos() + PAUSE_NANOS)
         : new Probes(probe, updated, slot, dueNanos);
   }

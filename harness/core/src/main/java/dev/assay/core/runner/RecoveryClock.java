@@ -41,7 +41,7 @@ final class RecoveryClock {
 
   /** Receives every entry from the start of the main phase until the probes start. */
   void accept(Entry entry) {
-    if (entry.actor() instanceof Actor.Client(int process)) {
+    if (entry.actor() instanceof Actor.Client(int process, _)) {
       client(process, entry);
     } else if (NemesisEntry.of(entry) == NemesisEntry.HEALED && !FaultWindows.nothingDone(entry)) {
       healedNanos = entry.time();

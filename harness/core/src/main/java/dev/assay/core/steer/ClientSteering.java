@@ -355,7 +355,7 @@ public final class ClientSteering implements Generator {
   @Override
   public Generator update(Context context, Entry entry) {
     work = work.update(context, entry);
-    if (entry.actor() instanceof Actor.Client(int process) && entry.type() != EntryType.EVENT) {
+    if (entry.actor() instanceof Actor.Client(int process, _) && entry.type() != EntryType.EVENT) {
       ClientSlot slot = slots.get(process % slots.size());
       Entry invoked = slot.open;
       slot.open = entry.type() == EntryType.INVOKE ? entry : null;

@@ -46,7 +46,7 @@ class RecoveryTest {
     Guarantee found = afterOutage(1_400, 20_000);
     assertThat(found.verdict()).isEqualTo(Verdict.INVALID);
     assertThat(found.reason()).containsPattern("took 1[78]\\d{3} ms");
-    assertThat(found.story().getFirst()).matches("Everything was healed at 1\\d{3} ms.");
+    assertThat(found.story().getFirst()).matches("Everything was healed at 1\\.\\d{4} s.");
     assertThat(found.story().getLast())
         .matches("After the heal, \\d+ operations \\(n1, n2, n3\\) .*no such stream.*");
   }

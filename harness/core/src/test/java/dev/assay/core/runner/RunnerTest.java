@@ -109,7 +109,7 @@ class RunnerTest {
     RunCompletion _ = world.run(TEN_SECONDS, 60 * SECOND);
     long finalPhase = Events.finalPhase(world.history);
     for (Entry entry : world.history) {
-      if (entry.actor() instanceof Actor.Client(int process) && entry.index() < finalPhase) {
+      if (entry.actor() instanceof Actor.Client(int process, _) && entry.index() < finalPhase) {
         assertThat(entry.node()).isEqualTo(World.NODES.get(process % 10 % 3));
       }
     }
@@ -410,7 +410,7 @@ class RunnerTest {
     world.answeredBy = answeredBy;
     var _ = world.run(TEN_SECONDS, 60 * SECOND);
     return Operations.ofClients(world.history).stream()
-        .map(operation -> Words.who(operation).replaceFirst("process \\d+", ""))
+        .map(operation -> Words.who(operation).replaceFirst("(process|client) \\d+", ""))
         .toList();
   }
 

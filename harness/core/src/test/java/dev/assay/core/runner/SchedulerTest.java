@@ -365,7 +365,7 @@ class SchedulerTest {
           case SchedulerStep.Finished _ -> throw new AssertionError("reads have no end");
         }
         Entry last = own.entries.getLast();
-        if (last.type() == EntryType.INFO && last.actor() instanceof Actor.Client(int process)) {
+        if (last.type() == EntryType.INFO && last.actor() instanceof Actor.Client(int process, _)) {
           dead.add(process);
         }
       }

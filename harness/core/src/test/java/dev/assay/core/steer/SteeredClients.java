@@ -119,7 +119,7 @@ final class SteeredClients {
   }
 
   static int client(Entry entry) {
-    return entry.actor() instanceof Actor.Client(int process) ? process : -1;
+    return entry.actor() instanceof Actor.Client(int process, _) ? process : -1;
   }
 
   private static String node(int client) {

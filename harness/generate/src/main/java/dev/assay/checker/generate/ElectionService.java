@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Elections with {@code campaign}, {@code lead}, {@code publish} and {@code resign}. The first
+ * Elections with {@code campaign}, {@code lead}, {@code alive} and {@code resign}. The first
  * candidate with a live session leads. A publish under less than the highest epoch is refused.
  */
 final class ElectionService extends Store.OfSeveral {
@@ -66,7 +66,7 @@ final class ElectionService extends Store.OfSeveral {
 
   private Request publish(Candidate candidate) {
     Map<String, Object> value = Fields.with(candidate.value(), "item", nextItem++);
-    return Request.change("publish", candidate.election(), value);
+    return Request.change("alive", candidate.election(), value);
   }
 
   private NavigableMap<Long, Candidate> standing(String election) {
@@ -86,7 +86,7 @@ final class ElectionService extends Store.OfSeveral {
         yield stands(new Candidate(process, election, number, nextEpoch(election), false));
       }
       case "lead" -> lead(process, election, request);
-      case "publish" -> publish(election, request);
+      case "alive" -> publish(election, request);
       default -> {
         ended(process);
         yield request.ok();

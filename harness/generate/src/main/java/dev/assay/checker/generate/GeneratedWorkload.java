@@ -18,13 +18,13 @@ public enum GeneratedWorkload implements Subject {
   WATCH(3, "write observe add list", WatchService::new),
   BARRIER(0, "enter pass leave exit", BarrierService::new),
   CONFIG(3, "write observe", ConfigService::new),
-  ELECTION(2, "campaign lead publish resign", ElectionService::new),
+  ELECTION(2, "campaign lead alive resign", ElectionService::new),
   MEMBERSHIP(
       3, "join quit leave die members", setup -> new EphemeralService(setup, "join", "members")),
   EPHEMERAL(
       0, "own touch leave die move list", setup -> new EphemeralService(setup, "own", "list")),
-  LOCK(2, "acquire work release", setup -> new LockService(setup, false)),
-  LOCK_FENCED(2, "acquire work release", setup -> new LockService(setup, true)),
+  LOCK(2, "acquire alive release", setup -> new LockService(setup, false)),
+  LOCK_FENCED(2, "acquire alive release", setup -> new LockService(setup, true)),
   SEQUENCE(3, "next drop", SequenceService::new),
   BANK(2, "open transfer read", BankService::new),
   COUNTER(2, "increase read", CounterService::new),

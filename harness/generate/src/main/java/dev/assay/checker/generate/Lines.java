@@ -101,8 +101,8 @@ final class Lines {
 
   private void write(
       Actor actor, String f, long op, @Nullable String key, Answer answer, @Nullable Hint hint) {
-    String node = actor instanceof Actor.Client(int process) ? sessions.node(process) : null;
-    String session = actor instanceof Actor.Client(int process) ? sessions.of(process) : null;
+    String node = actor instanceof Actor.Client(int process, _) ? sessions.node(process) : null;
+    String session = actor instanceof Actor.Client(int process, _) ? sessions.of(process) : null;
     long time = count * nanosPerLine + passedNanos;
     EntryType type = answer.type();
     Object value = answer.value();

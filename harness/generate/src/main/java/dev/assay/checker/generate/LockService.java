@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Session-bound locks with {@code acquire}, {@code work} under a token, and {@code release}. A
+ * Session-bound locks with {@code acquire}, {@code alive} under a token, and {@code release}. A
  * holder works for a while and releases; the others try to acquire. With fencing, work under less
  * than the highest token is refused.
  */
@@ -58,7 +58,7 @@ final class LockService extends Store.OfSeveral {
 
   private Request work(Hold hold) {
     Map<String, Object> value = Fields.of("token", hold.token(), "item", nextItem++);
-    return Request.change("work", hold.lock(), value);
+    return Request.change("alive", hold.lock(), value);
   }
 
   private static Request release(Hold hold) {
@@ -70,7 +70,7 @@ final class LockService extends Store.OfSeveral {
     String lock = String.valueOf(request.key());
     return switch (request.f()) {
       case "acquire" -> acquire(process, lock, request);
-      case "work" -> work(lock, request);
+      case "alive" -> work(lock, request);
       default -> {
         ended(process);
         yield request.ok();

@@ -91,7 +91,7 @@ final class ChunkWriter {
 
   private int actor(Actor actor) {
     return switch (actor) {
-      case Actor.Client(int number) -> {
+      case Actor.Client(int number, _) -> {
         column(Column.ACTOR).number(number);
         yield 0;
       }

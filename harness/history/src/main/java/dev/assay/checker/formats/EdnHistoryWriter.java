@@ -86,7 +86,7 @@ final class EdnHistoryWriter implements EntrySink {
       line.append(", :assay/type :").append(entry.type().word());
     }
     switch (entry.actor()) {
-      case Actor.Client(int number) when !adapted.process().equals((long) number) ->
+      case Actor.Client(int number, _) when !adapted.process().equals((long) number) ->
           line.append(", :assay/process ").append(number);
       case Actor.Nemesis _ when entry.type() == EntryType.EVENT ->
           line.append(", :assay/process :nemesis");

@@ -43,7 +43,7 @@ final class JepsenLines {
   Adapted adapt(Entry entry) {
     boolean event = entry.type() == EntryType.EVENT;
     return switch (entry.actor()) {
-      case Actor.Client(int number) when !event -> ofClient(entry, number);
+      case Actor.Client(int number, _) when !event -> ofClient(entry, number);
       case Actor.Node(String name) when !event -> // A client that has a name.
           new Adapted(name, entry.type(), entry.value(), false);
       case Actor.Node(String name) -> info(entry, name);

@@ -69,7 +69,7 @@ public record RecordedHistory(History history, Meaning meaning) {
     }
     int next = 0;
     for (Entry entry : entries) {
-      if (entry.actor() instanceof Actor.Client(int number)) {
+      if (entry.actor() instanceof Actor.Client(int number, _)) {
         next = Math.max(next, number == Integer.MAX_VALUE ? 0 : number + 1);
       }
     }

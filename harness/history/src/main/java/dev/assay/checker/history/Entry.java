@@ -150,10 +150,15 @@ public record Entry(
         index, time, type, actor, f, op, key, value, error, node, session, hint, refused, by);
   }
 
-  /** The time for display: {@code 12.5 ms}, or {@code line 7} if none was recorded. */
+  /** The time for display: {@code 12.5031 s}, or {@code line 7} if none was recorded. */
   public String moment() {
-    // In the first 10 ms, as in a short generated history, tenths would make all times look alike.
-    String format = time < 10_000_000 && time % 100_000 >= 1_000 ? "%.3f ms" : "%.1f ms";
-    return time < 0 ? "line " + (index + 1) : String.format(Locale.ROOT, format, time / 1e6);
+    return time < 0 ? "line " + (index + 1) : moment(time);
+  }
+
+  /** A time of a history, for display. */
+  public static String moment(long nanos) {
+    // In the first 10 ms, as in a short generated history, four places make all times look alike.
+    String format = nanos < 10_000_000 && nanos % 100_000 >= 1_000 ? "%.6f s" : "%.4f s";
+    return String.format(Locale.ROOT, format, nanos / 1e9);
   }
 }

@@ -41,7 +41,7 @@ public final class EntryJson {
     fields.put(
         "process",
         switch (entry.actor()) {
-          case Actor.Client(int number) -> (long) number;
+          case Actor.Client(int number, _) -> (long) number;
           case Actor.Nemesis _ -> "nemesis";
           case Actor.Node(String name) -> name;
         });

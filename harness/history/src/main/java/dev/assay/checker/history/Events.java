@@ -283,6 +283,13 @@ public final class Events {
     return of(history, RUN).findFirst().<Map<?, ?>>map(Events::fields).orElse(Map.of());
   }
 
+  /** The number of a run's clients; 0 for another tool's history. */
+  public static int clients(List<Entry> history) {
+    return run(history).get("concurrency") instanceof Long count
+        ? Math.clamp(count, 0, Integer.MAX_VALUE)
+        : 0;
+  }
+
   /** Whether the harness ran the nodes itself, and so could observe their processes. */
   public static boolean ours(List<Entry> history) {
     return of(history, RUN).noneMatch(run -> Boolean.FALSE.equals(fields(run).get(OURS)));

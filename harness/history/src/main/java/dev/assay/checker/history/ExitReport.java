@@ -19,7 +19,6 @@ public record ExitReport(String cause, String message, List<String> stack, Strin
   /** Rises with each release that gives some crashes other titles. Release 1.1 recorded none. */
   public static final int TITLES = 2;
 
-  private static final String FRAME = "  at ";
   private static final Pattern VAGUE =
       Pattern.compile(
           "SIG[A-Z0-9]+|exit status \\w+|heap corruption|std::terminate"
@@ -67,15 +66,15 @@ public record ExitReport(String cause, String message, List<String> stack, Strin
     if (!message.isEmpty()) {
       lines.add("It reported: " + message);
     }
-    stack.forEach(frame -> lines.add(FRAME + frame));
+    lines.addAll(frames());
     if (!note.isEmpty()) {
       lines.add(note);
     }
     return lines;
   }
 
-  /** Whether one of the {@link #lines} is a frame. */
-  public static boolean showsFrame(String line) {
-    return line.startsWith(FRAME);
+  /** Those of the {@link #lines} that show the stack. */
+  public List<String> frames() {
+    return stack.stream().map(frame -> "  at " + frame).toList();
   }
 }

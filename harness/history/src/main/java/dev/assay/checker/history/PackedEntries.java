@@ -57,6 +57,9 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   /** Two ints for each entry: its page and its offset there. */
   private final IntColumn places = new IntColumn();
 
+  /** See {@link Actor.Client#clients}. */
+  int clients;
+
   private byte[] page = {};
   private int used;
   private byte[] row = new byte[256];
@@ -211,7 +214,8 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     Cursor in = new Cursor(pages.get(places.get(2 * position)), places.get(2 * position + 1));
     int shape = (int) in.next();
     long time = signed(in.next());
-    Actor actor = (shape & NO_CLIENT) == 0 ? new Actor.Client((int) in.next()) : (Actor) in.known();
+    Actor actor =
+        (shape & NO_CLIENT) == 0 ? new Actor.Client((int) in.next(), clients) : (Actor) in.known();
     String f = (String) in.known();
     long index = (shape & INDEX) == 0 ? position : signed(in.next());
     long op = (shape & OP) == 0 ? -1 : signed(in.next());

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A history with its operations paired and its events indexed, once for all checkers. {@link
- * Operations} and {@link Events} use these indexes; to other code it is an immutable list.
+ * Operations} and {@link Events} use these indexes; to other code it is an immutable list. In a
+ * run's history, each process has the {@linkplain Actor#name name} of its client.
  *
  * <p>A history read from a file is packed: entries and operations are decoded on each access, so
  * they are equal from call to call, but not identical.
@@ -39,6 +40,7 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
   private final Map<String, Integer> keyNumbers = new HashMap<>();
 
   private final Map<String, long[]> counts = new HashMap<>();
+  private int clients;
   private long latestTime = -1;
   private boolean timesAscend = true;
 
@@ -58,8 +60,11 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     if (entries instanceof ReadHistory read) {
       return read;
     }
-    ReadHistory history = new ReadHistory(List.copyOf(entries));
+    ReadHistory history = new ReadHistory(new ArrayList<>(entries));
     history.entries.forEach(history::index);
+    if (history.clients > 0) {
+      history.entries.replaceAll(history::named);
+    }
     return history;
   }
 
@@ -84,6 +89,7 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     public void add(Entry entry) {
       rows.append(entry);
       history.index(entry);
+      rows.clients = history.clients;
     }
 
     /** The history so far. It is a view, which must not be in use while an entry is added. */
@@ -102,7 +108,10 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
   private void index(Entry entry) {
     pairing.accept(entry);
     if (!Events.isOfOperation(entry)) {
-      besideOperations.add(entry);
+      if (clients == 0 && entry.f().equals(Events.RUN)) {
+        clients = Events.clients(List.of(entry));
+      }
+      besideOperations.add(named(entry));
       return;
     }
     counts.computeIfAbsent(entry.f(), _ -> new long[TYPES])[entry.type().ordinal()]++;
@@ -112,6 +121,14 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
       ofClients.add(pairing.invocations.size() - 1);
       keys.add(keyNumber(entry.key()));
     }
+  }
+
+  private Entry named(Entry entry) {
+    return clients > 0
+            && entry.actor() instanceof Actor.Client(int process, int of)
+            && of != clients
+        ? entry.withActor(new Actor.Client(process, clients))
+        : entry;
   }
 
   private int keyNumber(@Nullable String key) {

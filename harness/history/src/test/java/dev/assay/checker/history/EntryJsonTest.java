@@ -42,7 +42,7 @@ class EntryJsonTest {
                             null,
                             null)
                         .moment()))
-        .containsExactly("0.012 ms", "0.013 ms", "5.0 ms", "12.3 ms");
+        .containsExactly("0.000012 s", "0.000013 s", "0.0050 s", "0.0123 s");
   }
 
   @Test

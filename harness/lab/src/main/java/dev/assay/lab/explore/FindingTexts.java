@@ -1,10 +1,11 @@
 package dev.assay.lab.explore;
 
-import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
@@ -39,7 +40,7 @@ final class FindingTexts {
   private final Map<Integer, Steps> steps = new HashMap<>();
   private final Map<Map.Entry<Path, Long>, OptionalSteps> optional = new HashMap<>();
 
-  private record Steps(long endMillis, List<String> sentences) {}
+  private record Steps(long endMillis, FindingSteps found) {}
 
   FindingTexts(Hostings hostings, ExploreFiles files) {
     this.hostings = hostings;
@@ -56,6 +57,7 @@ final class FindingTexts {
         state == null
             ? List.of()
             : crashes.computeIfAbsent(finding.number(), _ -> outline(state.history()));
+    FindingSteps found = steps(finding);
     return new SearchSummary.Finding(
         finding.number(),
         finding.name(),
@@ -69,7 +71,7 @@ final class FindingTexts {
         state == null ? again(finding) : replay(state.folder()),
         // Older versions deleted the runs of a finding that duplicated another.
         Files.exists(files.resolve(smallest.folder())) ? smallest.folder() + "/report.html" : "",
-        Circumstance.ofCrashes(events),
+        CircumstanceFinder.crashes(events).stream().map(Remark::sentence).toList(),
         events.isEmpty() ? List.of() : Events.texts(Events.fields(events.getLast()), "calls"),
         finding.waivers().stream()
             .map(each -> each.reason() + " (until " + each.until() + ")")
@@ -79,19 +81,22 @@ final class FindingTexts {
         onRealTime,
         finding.first().job().purpose().source(),
         finding.confirmedMillis(),
-        steps(finding),
+        found.sentences(),
+        found.notes(),
         finding.exitLines());
   }
 
-  private List<String> steps(Finding finding) {
+  private FindingSteps steps(Finding finding) {
     Outcome smallest = finding.smallest();
     Steps known = steps.get(finding.number());
-    if (known == null || known.endMillis != smallest.endMillis() || known.sentences.isEmpty()) {
+    if (known == null
+        || known.endMillis != smallest.endMillis()
+        || known.found.sentences().isEmpty()) {
       RunFiles run = new RunFiles(files.resolve(smallest.folder()));
       known = new Steps(smallest.endMillis(), FindingSteps.of(run, smallest.reason()));
       steps.put(finding.number(), known);
     }
-    return known.sentences;
+    return known.found;
   }
 
   /** The run's first event, which names its hosting, and then its crashes. */

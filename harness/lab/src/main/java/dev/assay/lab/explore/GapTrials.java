@@ -1,6 +1,5 @@
 package dev.assay.lab.explore;
 
-import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
@@ -18,7 +17,7 @@ final class GapTrials {
   void add(Outcome outcome) {
     if (outcome.status() != Status.UNKNOWN) {
       anyVerdict |= outcome.status() != Status.ERROR;
-    } else if (outcome.reason().contains(GapExcuses.EXCUSE) && count++ == 0) {
+    } else if (outcome.has(Outcome.Doubt.GAP) && count++ == 0) {
       first = outcome.reason();
     }
   }

@@ -129,7 +129,8 @@ final class SearchRecord {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
     reach.add(news);
-    suspicion = suspicion.isEmpty() && outcome.hasSuspicion() ? outcome.reason() : suspicion;
+    suspicion =
+        suspicion.isEmpty() && outcome.has(Outcome.Doubt.SUSPECTED) ? outcome.reason() : suspicion;
     activity = activity.plus(outcome.feedback().activity());
     String source = outcome.job().purpose().source();
     sources.merge(
@@ -188,23 +189,27 @@ final class SearchRecord {
             findings.count() == 0 ? "no finding" : Wording.count(findings.count(), "finding"));
   }
 
+  private SearchSummary.Reached reached(SearchVerdict.Ending ending) {
+    return new SearchSummary.Reached(
+            activity,
+            target.kinds(),
+            generators.unproven.givenUp(target.kinds()),
+            target.scope().unavailable(),
+            List.copyOf(sources.values()))
+        .with(ending.stopped(), target.namesLeader())
+        .ended(ending.end(), reach.unreached(target));
+  }
+
   /** Rewrites the summaries in the search's folder. */
   SearchSummary write(SearchVerdict.Ending ending) {
-    var reached =
-        new SearchSummary.Reached(
-                activity,
-                target.kinds(),
-                generators.unproven.givenUp(target.kinds()),
-                target.scope().unavailable(),
-                List.copyOf(sources.values()))
-            .with(ending.stopped(), target.namesLeader())
-            .ended(ending.end(), reach.unreached(target));
+    SearchSummary.Reached reached = reached(ending);
     List<SearchSummary.Finding> leads =
         SearchVerdict.leads(
             findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList());
     List<SearchSummary.Point> points = generators.crashes.table();
+    List<String> missing = generators.essential.missing();
     SearchVerdict verdict =
-        SearchVerdict.of(leads, points, trials, reached, generators.essential.missing())
+        SearchVerdict.of(leads, points, trials, reached, missing, ending.ranOutOfTime())
             .despite(suspicion)
             .after(ending);
     var table =

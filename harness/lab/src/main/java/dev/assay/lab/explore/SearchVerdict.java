@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 
 /** The verdict of a search, and the sentences that explain it. */
 record SearchVerdict(Verdict verdict, String reason) {
-  private static final String ADVICE = "; a larger --time-budget may help";
-  private static final String MORE_TIME = ADVICE + ". The search ran ";
 
   /** The purposes of trials that alone leave a node's recovery from a crash untested. */
   private static final List<String> OF_THE_PROTOCOL =
@@ -49,7 +47,12 @@ record SearchVerdict(Verdict verdict, String reason) {
       List<Failure> failures,
       List<Undone> undone,
       Stopped stopped,
-      End end) {}
+      End end) {
+    /** More time helps only a search that ran undisturbed. */
+    boolean ranOutOfTime() {
+      return !interrupted && obstacle.isEmpty() && end == End.TIME;
+    }
+  }
 
   /**
    * If none of the {@link #leads} remains after the waivers, the search is valid only if it hit a
@@ -61,7 +64,8 @@ record SearchVerdict(Verdict verdict, String reason) {
       List<Point> points,
       List<Trial> trials,
       Reached reached,
-      List<String> missing) {
+      List<String> missing,
+      boolean ranOutOfTime) {
     if (trials.isEmpty()) {
       String stopped = reached.stopped().trials() == 0 ? "" : ": " + reached.stopped().text();
       return new SearchVerdict(
@@ -77,15 +81,16 @@ record SearchVerdict(Verdict verdict, String reason) {
           sure ? Verdict.INVALID : Verdict.UNKNOWN,
           Wording.count(leads.size() - waived, "finding") + besides + done);
     }
-    String gap = gap(trials, passed, points, reached);
+    String advice = ranOutOfTime ? "; a larger --time-budget may help" : "";
+    String gap = gap(trials, passed, points, reached, advice);
     if (gap.isEmpty() && !missing.isEmpty()) {
       gap =
           "No trial with a verdict tested %s (--faults and --workload select what must be tested)%s"
-              .formatted(Words.list(missing), MORE_TIME);
+              .formatted(Words.list(missing), advice);
     }
     return gap.isEmpty()
         ? new SearchVerdict(Verdict.VALID, "No finding" + besides + done)
-        : new SearchVerdict(Verdict.UNKNOWN, gap + done);
+        : new SearchVerdict(Verdict.UNKNOWN, gap + ". The search ran " + done);
   }
 
   /** Trials that pass do not make up for one with a suspected violation, if there is one. */
@@ -95,7 +100,7 @@ record SearchVerdict(Verdict verdict, String reason) {
         : new SearchVerdict(Verdict.UNKNOWN, suspicion + " " + reason);
   }
 
-  /** A search that could not go on is not valid. More time helps only one that ran undisturbed. */
+  /** A search that could not go on is not valid. */
   SearchVerdict after(Ending ending) {
     long internal =
         ending.failures.stream().filter(Failure::internal).mapToLong(Failure::trials).sum();
@@ -104,9 +109,7 @@ record SearchVerdict(Verdict verdict, String reason) {
         List.of(
             ending.interrupted ? "The search was interrupted." : "",
             ending.obstacle,
-            ending.interrupted || stopped || ending.end != End.TIME
-                ? reason.replace(ADVICE, "")
-                : reason,
+            reason,
             ending.end == End.MAX_FINDINGS ? "It stopped at the limit of --max-findings." : "",
             internal == 0
                 ? ""
@@ -131,20 +134,20 @@ record SearchVerdict(Verdict verdict, String reason) {
 
   /** Why a search without findings has tested too little; else empty. */
   private static String gap(
-      List<Trial> trials, List<Trial> passed, List<Point> points, Reached reached) {
+      List<Trial> trials, List<Trial> passed, List<Point> points, Reached reached, String advice) {
     if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      return "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
+      return "No trial passed, except learning trials, which only list crash points" + advice;
     }
     if (!reached.excludesCrashes()
         && passed.stream().allMatch(each -> OF_THE_PROTOCOL.contains(each.purpose()))) {
-      return "The search tested the protocol, but no crash point" + MORE_TIME;
+      return "The search tested the protocol, but no crash point" + advice;
     }
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
-      return "No node reached a crash point that a trial was waiting for" + MORE_TIME;
+      return "No node reached a crash point that a trial was waiting for" + advice;
     }
     return 2L * passed.size()
             < trials.stream().filter(each -> each.status() != Status.WAIVED).count()
-        ? "Most trials were inconclusive, or had an unproven fault. The search ran "
+        ? "Most trials were inconclusive, or had an unproven fault"
         : "";
   }
 

@@ -52,7 +52,7 @@ final class WorkloadReach {
     if (target.workloads().size() > 1) {
       note(notes, "Workloads that were not reached", target.workloads(), tried);
       List<String> suited = target.stretchWorkloads().stream().filter(begun::contains).toList();
-      note(notes, "Workloads that have had no fault sequence yet", suited, stretched);
+      note(notes, "Workloads that have had no stretch yet", suited, stretched);
       note(
           notes,
           "Workloads that have had no crash at a crash point yet",

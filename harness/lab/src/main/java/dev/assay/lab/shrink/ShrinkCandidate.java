@@ -152,8 +152,8 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     String faults =
         switch (stretches.size()) {
           case 0 -> kinds.isEmpty() ? "none" : kinds.toString();
-          case 1 -> kinds + " in fault sequence " + stretches.getFirst();
-          default -> kinds.size() + " in " + stretches.size() + " fault sequences";
+          case 1 -> kinds + " in stretch " + stretches.getFirst();
+          default -> kinds.size() + " in " + stretches.size() + " stretches";
         };
     String time = TimeRange.text(spec.timeLimitMillis());
     String rate = spec.rate() == 0 ? "" : "; " + (long) spec.rate() + " operations per second";

@@ -1,6 +1,7 @@
 package dev.assay.lab.shrink;
 
 import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
@@ -29,8 +30,10 @@ public record Shrunk(
   public static String anomaly(RecordedRun recorded) {
     List<Guarantee> violations = RunFindings.violations(recorded.judgement());
     String is = recorded.files().folder() + " is " + recorded.judgement().verdict().word();
-    String reason = recorded.judgement().reason();
-    String gap = reason.contains(GapExcuses.EXCUSE) ? ". " + reason : "";
+    String gap =
+        ReportOrder.leadsWith(recorded.judgement().guarantees(), GapExcuses.DETAIL)
+            ? ". " + recorded.judgement().reason()
+            : "";
     UsageException.refuse(
         violations.isEmpty(), "the run " + is + ": only an invalid run can be shrunk" + gap);
     return RunFindings.classOf(violations.getFirst());

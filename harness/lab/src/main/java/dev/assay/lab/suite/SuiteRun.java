@@ -110,8 +110,7 @@ public record SuiteRun(
             judgement().map(RunFindings::violations).orElse(List.of()),
             waived.collect(Collectors.joining("; ")),
             checked == null ? 0 : checked.millis(),
-            checked == null ? 0 : checked.judgement().operationsInAll().ok(),
-            spec.concurrency());
+            checked == null ? 0 : checked.judgement().operationsInAll().ok());
     String report = checked == null ? "" : link.apply(checked.files().report());
     return new Case(test.name(), status, why(), again(), report, run, List.of());
   }

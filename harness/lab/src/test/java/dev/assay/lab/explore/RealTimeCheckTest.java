@@ -2,7 +2,6 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.FaultTarget;
@@ -56,7 +55,7 @@ final class RealTimeCheckTest {
     assertThat(gaps.note()).isEmpty();
     for (int trial = 0; trial < 6; trial++) {
       assertThat(gaps.preventSearch()).isFalse();
-      gaps.add(LOST.doubted(GapExcuses.EXCUSE + "n1 read /proc/vmstat"));
+      gaps.add(Outcome.unknown(JOB, Outcome.Doubt.GAP, false, "n1 read /proc/vmstat", 1_000));
     }
     assertThat(gaps.preventSearch()).isTrue();
     assertThat(gaps.note().orElseThrow()).contains("6 trials", "/proc/vmstat");

@@ -20,7 +20,7 @@ class SearchVerdictTest {
         List.of(
             new SearchSummary.Trial("learn", Status.VALID, true, 1, 1, null),
             new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
-    return SearchVerdict.of(List.of(), points, trials, SearchSummary.Reached.NONE, List.of())
+    return SearchVerdict.of(List.of(), points, trials, SearchSummary.Reached.NONE, List.of(), true)
         .verdict()
         .word();
   }
@@ -42,7 +42,12 @@ class SearchVerdictTest {
     var trials = List.of(new SearchSummary.Trial("crash", Status.VALID, true, 2, 1, null));
     SearchVerdict verdict =
         SearchVerdict.of(
-            List.of(), List.of(), trials, SearchSummary.Reached.NONE, List.of("the fault pause"));
+            List.of(),
+            List.of(),
+            trials,
+            SearchSummary.Reached.NONE,
+            List.of("the fault pause"),
+            true);
     assertThat(verdict.verdict().word()).isEqualTo("unknown");
     assertThat(verdict.reason()).contains("tested the fault pause", "--time-budget", "--faults");
   }
@@ -61,7 +66,9 @@ class SearchVerdictTest {
     var trials = List.of(new SearchSummary.Trial(purpose.word(), Status.VALID, true, 1, 1, null));
     var reached =
         new SearchSummary.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
-    return SearchVerdict.of(List.of(), List.of(), trials, reached, List.of()).verdict().word();
+    return SearchVerdict.of(List.of(), List.of(), trials, reached, List.of(), true)
+        .verdict()
+        .word();
   }
 
   @ParameterizedTest

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.budget.Parallelism;
@@ -45,10 +44,10 @@ class TrialSchedulerTest {
       Job job = lane.start();
       boolean cuts =
           job.trial().kinds().stream().anyMatch(kind -> FaultKind.named(kind).cutsPeers());
-      String reason = MissedTraffic.BETWEEN_NODES + "no link has carried a byte.";
+      String reason = "No link has carried a byte.";
       lane.end(
           cuts
-              ? Outcome.of(job, Status.UNKNOWN, false, reason, 1_000)
+              ? Outcome.unknown(job, Outcome.Doubt.UNUSED_LINKS, false, reason, 1_000)
               : Searches.valid(job, target));
       wasted += cuts ? 1 : 0;
       later.add(job.purpose());

@@ -80,7 +80,7 @@ class WorkloadReachTest {
     assertThat(reach.notes(TARGET))
         .containsExactly(
             "Workloads that were not reached: lock.",
-            "Workloads that have had no fault sequence yet: set.",
+            "Workloads that have had no stretch yet: set.",
             "Workloads that have had no crash at a crash point yet: register.");
   }
 }

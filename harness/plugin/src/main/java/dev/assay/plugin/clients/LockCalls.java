@@ -94,8 +94,8 @@ final class LockCalls implements WorkloadCalls {
       case "lead" -> {
         return with(value, "epoch", request(client, f, key, value));
       }
-      case "work", "publish" -> {
-        return work(client, key, value, value.get(f.equals("work") ? "token" : "epoch"));
+      case "alive" -> {
+        return work(client, key, value, value.get(value.containsKey("epoch") ? "epoch" : "token"));
       }
       default -> {
         var _ = client.call(f, key, owner);

@@ -67,7 +67,7 @@ final class LockCallsTest {
   void withLeasesAFencedWriteStillRecordsTheClaimBeforeIt() throws Exception {
     LockCalls calls = new LockCalls("run", 3, List.of("acquire", "alive", "release", "fence"));
     OperationClient client = new Superseded();
-    Operation work = new Operation("work", "l0", Map.of("token", 5L));
+    Operation work = new Operation("alive", "l0", Map.of("token", 5L));
     var _ =
         calls.execute(
             client, new Operation("acquire", "l0", Map.of("item", 1L, "patienceMillis", 100L)));

@@ -54,7 +54,7 @@ class WorkloadCallsTest {
   private void bothAcquire() throws Exception {
     does(0, "acquire", AGREES);
     does(1, "acquire", AGREES);
-    does(1, "work", AGREES);
+    does(1, "alive", AGREES);
     does(1, "release", AGREES);
   }
 
@@ -65,7 +65,7 @@ class WorkloadCallsTest {
   @Test
   void aLockWithoutTokensIsHeldTwiceWhenTheFirstLeaseIsStillAlive() throws Exception {
     bothAcquire();
-    does(0, "work", AGREES);
+    does(0, "alive", AGREES);
     assertThat(judged().anomaly()).isEqualTo("two-holders");
     assertThat(judged().story()).noneMatch(line -> line.contains("token"));
   }
@@ -73,9 +73,9 @@ class WorkloadCallsTest {
   @Test
   void anExpiredLeaseHoldsNoLockEvenIfItsClientContinues() throws Exception {
     bothAcquire();
-    does(0, "work", EXPIRED);
+    does(0, "alive", EXPIRED);
     does(0, "acquire", AGREES);
-    does(0, "work", AGREES);
+    does(0, "alive", AGREES);
     assertThat(judged().verdict()).isEqualTo(Verdict.VALID);
   }
 

@@ -141,9 +141,7 @@ public record Cause(
   }
 
   private static boolean isStep(Row row) {
-    return row.kind() == Row.Kind.FAULT
-        || (row.is(Row.EVIDENCE) && row.kind() != Row.Kind.REQUEST)
-        || (row.kind() == Row.Kind.NODE && row.text().matches("(?s)(is seen as|exits|crash).*"));
+    return !row.step().isEmpty() || (row.is(Row.EVIDENCE) && row.kind() != Row.Kind.REQUEST);
   }
 
   private static List<Row> validSteps(RunFiles valid, DecidingMoment moment, ReportInput input)

@@ -10,6 +10,7 @@ import java.util.List;
  * @param length the size of the message or write, of which {@code bytes} may be only a part
  * @param ends when a message was delivered, or when a late one was sent
  * @param flags a sum of this record's constants
+ * @param step how a list of steps names a fault, an election or an exit; else empty
  */
 public record Row(
     long time,
@@ -20,7 +21,8 @@ public record Row(
     String bytes,
     int length,
     List<Long> ends,
-    int flags) {
+    int flags,
+    String step) {
   /** A message that repeats an earlier one, as heartbeats do. */
   public static final int REPEATED = 1;
 
@@ -46,6 +48,23 @@ public record Row(
     FAULT,
     REQUEST,
     RESPONSE
+  }
+
+  Row(
+      long time,
+      Kind kind,
+      String node,
+      String peer,
+      String text,
+      String bytes,
+      int length,
+      List<Long> ends,
+      int flags) {
+    this(time, kind, node, peer, text, bytes, length, ends, flags, "");
+  }
+
+  Row asStep(String words) {
+    return new Row(time, kind, node, peer, text, bytes, length, ends, flags, words);
   }
 
   static Row of(long time, Kind kind, String node, String text, int flags) {

@@ -83,10 +83,10 @@ final class Rows {
     for (FaultEpisode fault : history.faults()) {
       String text = (fault.label() + " " + fault.targets()).strip();
       String proof = fault.proven() ? fault.proof() : "not proven";
-      rows.add(Row.of(fault.begin().start(), Kind.FAULT, "", text + ": " + proof, 0));
+      rows.add(Row.of(fault.begin().start(), Kind.FAULT, "", text + ": " + proof, 0).asStep(text));
       Operation end = fault.end();
       if (end != null) {
-        rows.add(Row.of(end.start(), Kind.FAULT, "", "heal " + text, 0));
+        rows.add(Row.of(end.start(), Kind.FAULT, "", "heal " + text, 0).asStep("heal " + text));
       }
     }
     for (Entry event : history.events()) {
@@ -94,9 +94,18 @@ final class Rows {
       int flags = flagged.contains(event.index()) ? Row.EVIDENCE : 0;
       String text = Events.isNodeAnswer(event) && flags == 0 ? "" : words(event);
       if (!text.isEmpty()) {
-        rows.add(Row.of(event.time(), Kind.NODE, node, text, flags));
+        rows.add(
+            Row.of(event.time(), Kind.NODE, node, text, flags).asStep(isStep(event) ? text : ""));
       }
     }
+  }
+
+  private static boolean isStep(Entry event) {
+    return event.f().equals(Events.LEADER) || (event.f().equals(Events.DIED) && !isProvoked(event));
+  }
+
+  private static boolean isProvoked(Entry death) {
+    return Boolean.TRUE.equals(Events.fields(death).get("provoked"));
   }
 
   /** Clients record too many events to show all, so only the evidence gets rows. */
@@ -112,7 +121,7 @@ final class Rows {
 
   private static String words(Entry event) {
     String detail = Wording.value(Events.fields(event).get("detail"));
-    boolean provoked = Boolean.TRUE.equals(Events.fields(event).get("provoked"));
+
     return switch (event.f()) {
       case Events.LEADER ->
           "is seen as leader"
@@ -121,7 +130,7 @@ final class Rows {
       case Events.ROLE -> RoleAnswer.of(event).words();
       case LockStates.CLIENT_ENDED -> Wording.endedClient(event);
       case Events.STARTED -> "starts";
-      case Events.DIED -> provoked ? "is down" : "exits by itself: " + detail;
+      case Events.DIED -> isProvoked(event) ? "is down" : "exits by itself: " + detail;
       case Events.STALL ->
           Boolean.TRUE.equals(event.value()) ? "the majority does not serve" : "that wait ends";
       case Events.HEALED -> "all faults are healed";

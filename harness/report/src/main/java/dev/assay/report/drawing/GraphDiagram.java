@@ -123,7 +123,7 @@ public final class GraphDiagram {
     private static final int MARGIN = 10;
     private static final int BETWEEN_COLUMNS = 92;
     private static final int BETWEEN_LINKS = 44;
-    private static final int LONGEST_NAME = 14;
+
     private static final int LONGEST_LINK = 24;
 
     /** A node's box; {@code x} and {@code y} are its middle. */
@@ -201,12 +201,8 @@ public final class GraphDiagram {
       return Math.max(BETWEEN_COLUMNS, 24 + LETTER * longest);
     }
 
-    /** An arrow's label; a long one is cut to the operation's name, which the text explains. */
     String label(Edge edge) {
-      String label = edge.label();
-      int colon = label.indexOf(": ");
-      boolean named = colon > 0 && label.length() > LONGEST_NAME;
-      return Wording.cut(named ? label.substring(0, colon) : label, LONGEST_LINK);
+      return Wording.cut(edge.label(), LONGEST_LINK);
     }
   }
 }

@@ -204,7 +204,7 @@ public final class ViolationPicture {
         "#op=" + first.index());
     sentence(html, operation);
     for (KnownThen each : operation.known(known)) {
-      String note = Wording.cut(names.in(each.text()), LONGEST_NOTE);
+      String note = Wording.cut(each.text(), LONGEST_NOTE);
       html.text(" ")
           .leaf(
               "span",

@@ -70,7 +70,7 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
 
   /** The client's process number; 0 if the actor is not a client. */
   public int process() {
-    return invocation.actor() instanceof Actor.Client(int number) ? number : 0;
+    return invocation.actor() instanceof Actor.Client(int number, _) ? number : 0;
   }
 
   /** The node that handled the operation; null if unknown. */

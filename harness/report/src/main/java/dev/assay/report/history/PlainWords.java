@@ -8,7 +8,6 @@ import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.util.Comparator;
 import java.util.List;
@@ -41,19 +40,19 @@ public final class PlainWords {
   private PlainWords() {}
 
   /** With the nodes of its counterexample. A user's own guarantee keeps its reason. */
-  public static String of(Guarantee violation, Names names) {
+  public static String of(Guarantee violation) {
     List<Operation> operations = RunHistory.paired(violation.evidence());
     Optional<Operation> culprit = culprit(operations, violation.known());
     boolean ambiguous = violation.details().containsKey("ambiguous");
     return clause(violation.name(), ambiguous ? "ambiguous" : violation.anomaly())
-        .map(clause -> filled(clause, violation.anomaly(), culprit, operations, names))
-        .orElse(names.in(violation.reason()).replaceFirst("\\.$", ""));
+        .map(clause -> filled(clause, violation.anomaly(), culprit, operations))
+        .orElse(violation.reason().replaceFirst("\\.$", ""));
   }
 
   /** The same with the number of its cases, and with the worst anomaly if that came later. */
-  public static String counted(Guarantee violation, Names names) {
+  public static String counted(Guarantee violation) {
     String worst = Earliest.worstAnomaly(violation);
-    String first = of(violation, names) + times(violation, violation.anomaly());
+    String first = of(violation) + times(violation, violation.anomaly());
     String later = of(violation.name(), worst);
     return later.equals(of(violation.name(), violation.anomaly()))
         ? first
@@ -69,7 +68,7 @@ public final class PlainWords {
   /** Without a counterexample, and so without the names of nodes and clients. */
   public static String of(String guarantee, String anomaly) {
     return clause(guarantee, anomaly)
-        .map(clause -> filled(clause, anomaly, Optional.empty(), List.of(), new Names(0)))
+        .map(clause -> filled(clause, anomaly, Optional.empty(), List.of()))
         .orElse("“" + guarantee + "” is violated" + (anomaly.isEmpty() ? "" : ": " + anomaly));
   }
 
@@ -131,17 +130,13 @@ public final class PlainWords {
   }
 
   private static String filled(
-      String clause,
-      String anomaly,
-      Optional<Operation> culprit,
-      List<Operation> all,
-      Names names) {
+      String clause, String anomaly, Optional<Operation> culprit, List<Operation> all) {
     Optional<Actor> client =
         culprit.map(it -> it.invocation().actor()).filter(Actor.Client.class::isInstance);
     Map<String, String> values =
         Map.of(
             "node", culprit.flatMap(PlainWords::node).orElse("a node"),
-            "client", client.map(names::of).orElse("a client"),
+            "client", client.map(Actor::name).orElse("a client"),
             "used", culprit.filter(it -> !it.reads()).isPresent() ? "acted on" : "returned",
             "after", culprit.flatMap(it -> after(it, all)).orElse(""),
             "write", write(all),

@@ -3,6 +3,7 @@ package dev.assay.report.history;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunSpec;
@@ -115,22 +116,26 @@ public final class RecordedInput {
         guarantee.verdict(),
         guarantee.anomaly(),
         guarantee.reason(),
-        guarantee.story(),
+        guarantee.proof(),
         guarantee.evidence().stream().map(moved).toList(),
         guarantee.details(),
         guarantee.graph(),
         guarantee.known(),
-        guarantee.proofLength());
+        guarantee.remarks());
   }
 
   /**
-   * Infers the number of clients: the fewest rows in which no two processes overlap. Jepsen
+   * The number of clients, or else the fewest rows in which no two processes overlap. Jepsen
    * renumbers a crashed process by adding the number of clients.
    */
   public static int rows(List<Entry> history) {
+    int clients = Events.clients(history);
+    if (clients > 0 && clients <= MOST_ROWS) {
+      return clients;
+    }
     int highest =
         history.stream()
-            .mapToInt(entry -> entry.actor() instanceof Actor.Client(int process) ? process : 0)
+            .mapToInt(entry -> entry.actor() instanceof Actor.Client(int process, _) ? process : 0)
             .reduce(0, Math::max);
     for (int rows = 1; rows < MOST_ROWS && rows <= highest; rows++) {
       if (fits(history, rows)) {
@@ -143,7 +148,7 @@ public final class RecordedInput {
   private static boolean fits(List<Entry> history, int rows) {
     Map<Integer, Integer> busy = new HashMap<>();
     for (Entry entry : history) {
-      if (entry.actor() instanceof Actor.Client(int process)) {
+      if (entry.actor() instanceof Actor.Client(int process, _)) {
         int row = process % rows;
         if (entry.type() == EntryType.INVOKE) {
           Integer other = busy.put(row, process);

@@ -3,6 +3,7 @@ package dev.assay.report.history;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -76,7 +77,7 @@ public record ReportInput(
   }
 
   public Names names() {
-    return new Names(recorded() ? 0 : Math.max(1, spec.concurrency()));
+    return new Names(recorded() ? Events.clients(history) : Math.max(1, spec.concurrency()));
   }
 
   public boolean recorded() {

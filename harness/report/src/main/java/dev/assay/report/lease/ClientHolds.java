@@ -210,7 +210,8 @@ final class ClientHolds {
                 fault -> fault.clients().contains(client) && !hitsAll(fault))));
     Set<String> involved =
         broken.evidence().stream()
-            .map(it -> it.actor() instanceof Actor.Client(int number) ? name(number % clients) : "")
+            .map(it ->
+                it.actor() instanceof Actor.Client(int number, _) ? name(number % clients) : "")
             .collect(Collectors.toSet());
     Row all = window.row("all clients", this::hitsAll);
     Row servers = window.row("servers", fault -> !fault.hitsClients());

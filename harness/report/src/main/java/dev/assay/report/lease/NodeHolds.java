@@ -34,7 +34,7 @@ final class NodeHolds {
   NodeHolds(RunHistory history) {
     this.history = history;
     for (Entry event : history.events()) {
-      String node = Wording.actor(event.actor());
+      String node = event.actor().name();
       switch (event.f()) {
         case Events.ROLE -> answered(node, event);
         case Events.DIED, Events.STARTED -> end(node, event.time(), Ending.ENDED);
@@ -69,7 +69,7 @@ final class NodeHolds {
   Optional<HoldView> around(Guarantee broken, List<Entry> lines) {
     Map<String, Held> rivals = new TreeMap<>();
     for (Entry answer : broken.evidence()) {
-      String node = Wording.actor(answer.actor());
+      String node = answer.actor().name();
       terms.getOrDefault(node, List.of()).stream()
           .filter(term -> term.confirmations().contains(answer.time()))
           .forEach(term -> rivals.put(node, term));

@@ -30,8 +30,7 @@ record CauseSection(PageModel model, Cause cause) {
   private static void steps(Html html, List<Row> steps) {
     html.open("ol", "class", "other-steps");
     for (Row step : steps) {
-      // A fault's proof follows the colon.
-      String text = step.kind() == Row.Kind.FAULT ? step.text().split(": ", 2)[0] : step.text();
+      String text = step.step().isEmpty() ? step.text() : step.step();
       html.open("li").leaf("span", Wording.at(step.time()));
       html.text(" " + Wording.cut((step.who() + " " + text).strip(), LONGEST_STEP)).close();
     }

@@ -112,7 +112,7 @@ public record PageData(
     var nodes = Stream.generate(TreeSet<String>::new).limit(model.rows()).toList();
     for (Operation operation : model.history().operations()) {
       String node = operation.node();
-      if (node != null && operation.invocation().actor() instanceof Actor.Client(int number)) {
+      if (node != null && operation.invocation().actor() instanceof Actor.Client(int number, _)) {
         nodes.get(number % model.rows()).add(node);
       }
     }
@@ -156,7 +156,7 @@ public record PageData(
   }
 
   private static Mark mark(Entry line, PageModel model, Set<Actor> clients) {
-    int row = line.actor() instanceof Actor.Client(int number) ? number % model.rows() : -1;
+    int row = line.actor() instanceof Actor.Client(int number, _) ? number % model.rows() : -1;
     int node =
         row < 0 || clients.contains(line.actor())
             ? -1

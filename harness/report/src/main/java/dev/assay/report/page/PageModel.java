@@ -2,7 +2,6 @@ package dev.assay.report.page;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
-import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
@@ -19,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -74,11 +72,6 @@ public record PageModel(
 
   public Names names() {
     return input.names();
-  }
-
-  /** Renames things in a result's sentences, unless they quote a server, whose words must stay. */
-  UnaryOperator<String> wording(Guarantee result) {
-    return Set.of("survives", "assertions").contains(result.name()) ? names()::times : names()::in;
   }
 
   /** A selector for the items nearest to the evidence of the violations. */

@@ -90,12 +90,12 @@ public record Section(String id, String title, Consumer<Html> content) {
     private void row(Html html, Guarantee guarantee) {
       html.open("tr").leaf("th", guarantee.name(), "scope", "row").open("td");
       VerdictBadge.small(html, guarantee);
-      html.close()
-          .open("td")
-          .text(Wording.shortened(model.wording(guarantee).apply(guarantee.reason()), 1000));
-      if (!guarantee.details().isEmpty()) {
+      html.close().open("td").text(Wording.shortened(guarantee.reason(), 1000));
+      Map<String, Object> figures = new TreeMap<>(guarantee.details());
+      figures.remove(Guarantee.UNTESTED);
+      if (!figures.isEmpty()) {
         html.open("details").leaf("summary", "Figures").open("dl", "class", "figures");
-        for (Map.Entry<String, Object> detail : guarantee.details().entrySet()) {
+        for (Map.Entry<String, Object> detail : figures.entrySet()) {
           html.open("div").leaf("dt", detail.getKey()).open("dd");
           html.value(Wording.value(detail.getValue())).close(2);
         }
@@ -162,7 +162,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       String kinds =
           input.spec().faults().isEmpty() ? "none" : String.join(", ", input.faultKinds());
       if (model.hasStretches()) {
-        return kinds + "; in sequences, timed by the cluster's reactions";
+        return kinds + "; in stretches, timed by the cluster's reactions";
       }
       FaultPolicy policy = input.spec().faultPolicy();
       String times = "; duration %s, interval %s".formatted(policy.duration(), policy.interval());
@@ -271,7 +271,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("details", "class", "stretch");
       html.leaf(
           "summary",
-          "Fault sequence %d, at %s: %s (%d of %d proven)"
+          "Stretch %d, at %s: %s (%d of %d proven)"
               .formatted(
                   first.stretch(),
                   Wording.at(first.begin().start()),

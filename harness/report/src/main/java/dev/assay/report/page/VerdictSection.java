@@ -34,8 +34,7 @@ record VerdictSection(PageModel model) {
     Optional<Violation> first =
         input.broken().stream().findFirst().map(it -> new Violation(model, it));
     first.ifPresentOrElse(it -> it.explain(html), () -> tested(html));
-    CatchesUp.remark(input.history())
-        .ifPresent(text -> html.leaf("p", model.names().in(text), "class", "worth"));
+    CatchesUp.remark(input.history()).ifPresent(text -> html.leaf("p", text, "class", "worth"));
     if (!input.spec().bug().isEmpty()) {
       html.leaf("p", "The seeded bug “" + input.spec().bug() + "” was enabled.", "class", "seeded");
     }
@@ -46,7 +45,7 @@ record VerdictSection(PageModel model) {
   private void tested(Html html) {
     ReportInput input = model.input();
     if (input.verdict() != Verdict.VALID) {
-      html.leaf("p", model.names().in(input.reason()), "class", "reason");
+      html.leaf("p", input.reason(), "class", "reason");
     }
     html.leaf("p", work() + faults() + ".", "class", "reason");
     List<String> held =
@@ -114,7 +113,7 @@ record VerdictSection(PageModel model) {
       case INVALID ->
           model.input().broken().stream()
               .findFirst()
-              .map(it -> PlainWords.counted(it, model.names()))
+              .map(it -> PlainWords.counted(it))
               .orElse("a guarantee is violated");
       case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };

@@ -38,7 +38,6 @@ public record Case(
    * @param failedBefore whether it ran first because it was invalid in an earlier suite
    * @param waiver why it is waived, or empty
    * @param operations the number of successful operations
-   * @param clients their number
    */
   public record Run(
       String workload,
@@ -49,9 +48,8 @@ public record Case(
       List<Guarantee> violations,
       String waiver,
       long millis,
-      long operations,
-      int clients) {
-    public static final Run NONE = new Run("", "", List.of(), 0, false, List.of(), "", 0, 0, 0);
+      long operations) {
+    public static final Run NONE = new Run("", "", List.of(), 0, false, List.of(), "", 0, 0);
 
     public String title() {
       return workload + " on " + system;

@@ -1,10 +1,8 @@
 package dev.assay.report.suite;
 
-import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.PlainWords;
 import dev.assay.report.page.Page;
 import dev.assay.report.text.Html;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,18 +59,17 @@ record CaseTable(Path page, Html html) {
 
   private String result(Case one) {
     if (!one.hasRun()) {
-      RunFiles files = new RunFiles(page.resolveSibling(one.report()).resolveSibling(""));
-      return Names.of(files).in(one.reason());
+      return one.reason();
     }
     Case.Run run = one.run();
-    Names names = new Names(run.clients());
+
     if (one.status() == Status.VALID) {
       return Wording.count(run.operations(), "operation") + " succeeded.";
     }
     if (run.violations().isEmpty()) {
-      return names.times(one.reason());
+      return one.reason();
     }
     String waiver = run.waiver().isEmpty() ? "" : " Waived: " + run.waiver();
-    return PlainWords.sentence(PlainWords.of(run.violations().getFirst(), names)) + waiver;
+    return PlainWords.sentence(PlainWords.of(run.violations().getFirst())) + waiver;
   }
 }

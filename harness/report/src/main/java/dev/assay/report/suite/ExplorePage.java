@@ -1,6 +1,5 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.exercise.Circumstance;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.PlainWords;
 import dev.assay.report.page.Breadcrumbs;
@@ -12,7 +11,6 @@ import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.suite.SearchSummary.Related;
 import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.text.Html;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -182,11 +180,7 @@ public final class ExplorePage {
 
   private void evidence(Finding finding, boolean withDiagram) {
     html.open("p", "class", "broke").leaf("span", finding.name(), "class", "tag").text(" ");
-    html.text(
-            finding.exit().isEmpty()
-                ? Names.of(run(finding)).in(finding.reason())
-                : finding.reason())
-        .close();
+    html.text(finding.reason()).close();
     if (!finding.exit().isEmpty()) {
       lines(finding.exit());
     }
@@ -211,16 +205,10 @@ public final class ExplorePage {
   private void steps(Finding finding) {
     if (!finding.steps().isEmpty()) {
       html.open("ol", "class", "finding-steps");
-      finding.steps().stream()
-          .filter(step -> !FindingSteps.isKnownIssue(step))
-          .forEach(step -> html.leaf("li", step));
+      finding.steps().forEach(step -> html.leaf("li", step));
       html.close();
-      finding.steps().stream().filter(FindingSteps::isKnownIssue).forEach(html::note);
     }
-    // The steps include the crash itself, but not what the disks had left unsynced.
-    finding.crash().stream()
-        .filter(line -> finding.steps().isEmpty() || Circumstance.listedIn(List.of(line)).isEmpty())
-        .forEach(line -> html.leaf("p", new Names(0).times(line)));
+    (finding.steps().isEmpty() ? finding.crash() : finding.notes()).forEach(html::note);
   }
 
   private void diagram(Finding finding) {

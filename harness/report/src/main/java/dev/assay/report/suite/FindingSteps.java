@@ -1,15 +1,19 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.ReadHistory;
+import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.verdict.Circumstance;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
@@ -19,16 +23,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The steps to a run's violation: the faults and elections that its explanation lists, without
- * Assay's waits between them, and the operations of its counterexample. It does not read the
- * history.
+ * The steps to a run's violation: its circumstances, without Assay's waits between them, and the
+ * operations of its counterexample.
+ *
+ * @param sentences one for each step, in the order of time
+ * @param notes on a known issue, and on what the disks had not synced at a computed crash
  */
-public final class FindingSteps {
+public record FindingSteps(List<String> sentences, List<String> notes) {
+  public static final FindingSteps NONE = new FindingSteps(List.of(), List.of());
+
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int MOST_STEPS = 20;
   private static final int MOST_OPERATIONS = 6;
@@ -40,25 +50,37 @@ public final class FindingSteps {
 
   /** With locks and elections, it matters which client succeeded, and no node need take part. */
   private static final List<String> OF_HOLDER =
-      List.of("acquire", "work", "release", "campaign", "lead", "publish", "resign");
-
-  private FindingSteps() {}
+      List.of("acquire", "release", "campaign", "lead", "resign");
 
   private record Step(long nanos, String text) {}
 
   /**
-   * One sentence for each step, in the order of time, and then any known issue. Empty if the run
-   * has no violation, or if its verdict is unreadable or not yet written.
+   * None if the run has no violation, or if its files are unreadable or not yet written.
    *
    * @param text the finding's text, which ends with the reason of its violation
    */
-  public static List<String> of(RunFiles files, String text) {
+  public static FindingSteps of(RunFiles files, String text) {
     try {
-      return violation(JSON.readTree(Files.readAllBytes(files.verdict())), text)
-          .map(it -> steps(it, Names.of(files)))
-          .orElse(List.of());
+      JsonNode violation =
+          violation(JSON.readTree(Files.readAllBytes(files.verdict())), text).orElse(null);
+      if (violation == null) {
+        return NONE;
+      }
+      List<Entry> history = ReadHistory.unchecked(History.read(files.history()).entries());
+      Set<Long> lines =
+          violation
+              .path("evidence")
+              .valueStream()
+              .map(line -> line.path("index").asLong(-1))
+              .collect(Collectors.toSet());
+      List<Entry> evidence = history.stream().filter(it -> lines.contains(it.index())).toList();
+      List<Remark> remarks = new ArrayList<>(CircumstanceFinder.around(evidence, history));
+      if (violation.has("knownIssue")) {
+        remarks.add(JSON.treeToValue(violation.get("knownIssue"), Remark.KnownIssue.class));
+      }
+      return of(remarks, evidence);
     } catch (IOException | JacksonException | HistoryException _) {
-      return List.of();
+      return NONE;
     }
   }
 
@@ -71,62 +93,61 @@ public final class FindingSteps {
         .min(Comparator.comparing(each -> !text.endsWith(each.path("reason").asString(""))));
   }
 
-  private static List<String> steps(JsonNode violation, Names names) {
-    List<String> story = violation.path("story").valueStream().map(JsonNode::asString).toList();
+  static FindingSteps of(List<? extends Remark> remarks, List<Entry> evidence) {
     List<Step> all = new ArrayList<>();
-    for (Circumstance each : Circumstance.listedIn(story)) {
-      String until =
-          each.toNanos() > each.fromNanos() ? ", until " + Wording.at(each.toNanos()) : "";
-      all.add(new Step(each.fromNanos(), each.text() + until));
+    List<String> notes = new ArrayList<>();
+    for (Remark remark : remarks) {
+      switch (remark) {
+        case Circumstance.Fault(String what, long from, long to, _) ->
+            all.add(new Step(from, what + (to > from ? ", until " + Wording.at(to) : "")));
+        case Circumstance.LeaderChange it -> all.add(new Step(it.nanos(), it.what()));
+        case Circumstance.Step it -> all.add(new Step(it.nanos(), it.what()));
+        case Circumstance.Crash(String what, long nanos, List<String> first) ->
+            all.add(new Step(nanos, what + "; restarted first: " + String.join(", ", first)));
+        case Circumstance.Unsynced _, Remark.KnownIssue _ -> notes.add(remark.sentence());
+        case Circumstance.Stretch _, Remark.Note _ -> {}
+      }
     }
-    ShortenedList<Operation> operations = ShortenedList.of(operations(violation), MOST_OPERATIONS);
-    operations.first().forEach(each -> all.add(step(each, names)));
-    operations.last().forEach(each -> all.add(step(each, names)));
+    List<Entry> ofClients = evidence.stream().filter(Events::isOfOperation).toList();
+    ShortenedList<Operation> operations =
+        ShortenedList.of(RunHistory.paired(ofClients), MOST_OPERATIONS);
+    operations.first().forEach(each -> all.add(step(each)));
+    operations.last().forEach(each -> all.add(step(each)));
     all.sort(Comparator.comparingLong(Step::nanos));
     // A line that replaces a single step saves nothing.
     ShortenedList<Step> shown =
         ShortenedList.of(all, all.size() == MOST_STEPS + 1 ? all.size() : MOST_STEPS);
-    List<String> lines = new ArrayList<>(sentences(shown.first()));
+    List<String> lines = new ArrayList<>(worded(shown.first()));
     if (shown.left() > 0) {
       lines.add("… " + Wording.count(shown.left(), "further step") + "; see the run's report.");
     }
-    lines.addAll(sentences(shown.last()));
-    story.stream().filter(FindingSteps::isKnownIssue).forEach(lines::add);
-    return List.copyOf(lines);
+    lines.addAll(worded(shown.last()));
+    return new FindingSteps(List.copyOf(lines), List.copyOf(notes));
   }
 
-  static boolean isKnownIssue(String line) {
-    return line.startsWith("Known issue in ");
-  }
-
-  private static List<String> sentences(List<Step> steps) {
+  private static List<String> worded(List<Step> steps) {
     return steps.stream()
         .map(it -> "At " + Wording.at(it.nanos) + ": " + Wording.cut(it.text, LONGEST_STEP) + ".")
         .toList();
   }
 
-  private static List<Operation> operations(JsonNode violation) {
-    List<Entry> lines =
-        violation
-            .path("evidence")
-            .valueStream()
-            .map(line -> EntryJson.parse(line.toString()))
-            .filter(Events::isOfOperation)
-            .toList();
-    return RunHistory.paired(lines);
+  /** Whether a grant has no token or epoch, which is all that it could add to its request. */
+  private static boolean lacksToken(Operation grant) {
+    Entry end = grant.completion();
+    return end != null && Events.fields(end).containsValue(Nil.NIL);
   }
 
-  private static Step step(Operation operation, Names names) {
+  private static Step step(Operation operation) {
+    String f = operation.invocation().f();
+    String client = operation.invocation().actor().name();
     String asked = "“" + Wording.cut(Wording.asked(operation.invocation()), LONGEST_VALUE) + "”";
     String node =
-        OF_LIBRARY.contains(operation.invocation().f())
-            ? names.of(operation.invocation().actor())
-            : Objects.toString(operation.node(), "the cluster");
+        OF_LIBRARY.contains(f) ? client : Objects.toString(operation.node(), "the cluster");
     String answer = Wording.cut(operation.answer(), LONGEST_VALUE);
     long end = operation.end(operation.start());
-    if (operation.outcome() == EntryType.OK && OF_HOLDER.contains(operation.invocation().f())) {
-      String client = names.of(operation.invocation().actor());
-      boolean bare = answer.isEmpty() || answer.matches("\\{\\w+: nil}");
+    if (operation.outcome() == EntryType.OK
+        && (OF_HOLDER.contains(f) || LockStates.WORK.contains(f))) {
+      boolean bare = answer.isEmpty() || (LockStates.GRANTS.contains(f) && lacksToken(operation));
       return new Step(end, client + " succeeded in " + asked + (bare ? "" : " with " + answer));
     }
     if (operation.outcome() == EntryType.OK) {

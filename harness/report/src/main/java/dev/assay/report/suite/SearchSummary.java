@@ -120,8 +120,8 @@ public record SearchSummary(
    * crash} and {@code lastCalls} describe a computed crash state, and are empty for a live trial.
    * {@code waiver} is why it is waived, or empty. {@code realTime} is null unless virtual time
    * found it. {@code source} is the generator whose trial found it, and {@code confirmedMillis} is
-   * 0 until a replay has confirmed it. {@code steps} are its {@link FindingSteps}. {@code exit} has
-   * the last words and the stack of a node that crashed.
+   * 0 until a replay has confirmed it. {@code steps} and {@code notes} are its {@link
+   * FindingSteps}. {@code exit} has the last words and the stack of a node that crashed.
    */
   public record Finding(
       int number,
@@ -144,9 +144,11 @@ public record SearchSummary(
       String source,
       long confirmedMillis,
       List<String> steps,
+      List<String> notes,
       List<String> exit) {
-    /** The file of an earlier release has no lines on an exit. */
+    /** The file of an earlier release has no notes, and no lines on an exit. */
     public Finding {
+      notes = Objects.requireNonNullElse(notes, crash);
       exit = Objects.requireNonNullElse(exit, List.of());
     }
 
@@ -186,6 +188,7 @@ public record SearchSummary(
           source,
           confirmedMillis,
           steps,
+          notes,
           exit);
     }
   }

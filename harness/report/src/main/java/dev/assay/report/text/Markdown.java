@@ -1,9 +1,11 @@
 package dev.assay.report.text;
 
-import dev.assay.checker.exercise.StretchSteps;
+import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes Markdown for a CI job's page. Text from the system under test is untrusted, so every
@@ -34,20 +36,26 @@ public final class Markdown {
 
   /** Lists a violation's explanation; a long one is cut to its start and conclusion. */
   public void explanation(Guarantee violation) {
-    List<String> sentences =
-        violation.story().isEmpty() ? List.of(violation.reason()) : violation.story();
-    List<String> proof =
-        sentences.stream().takeWhile(each -> !StretchSteps.isHeading(each)).toList();
-    ShortenedList<String> shown = ShortenedList.of(proof, MOST_SENTENCES);
+    List<Remark> remarks = violation.remarks();
+    List<String> start =
+        Stream.concat(
+                (violation.story().isEmpty() ? List.of(violation.reason()) : violation.proof())
+                    .stream(),
+                remarks.stream().takeWhile(Markdown::precedesSteps).map(Remark::sentence))
+            .toList();
+    ShortenedList<String> shown = ShortenedList.of(start, MOST_SENTENCES);
     shown.first().forEach(each -> line("- " + text(each)));
     if (shown.left() > 0) {
       line("- … " + Wording.count(shown.left(), "sentence") + " omitted; see the run's report …");
     }
     shown.last().forEach(each -> line("- " + text(each)));
-    for (String each : sentences.subList(proof.size(), sentences.size())) {
-      boolean step = StretchSteps.includes(each) && !StretchSteps.isHeading(each);
-      line((step ? "  - " : "- ") + text(each));
+    for (Remark each : remarks.stream().dropWhile(Markdown::precedesSteps).toList()) {
+      line((each instanceof Circumstance.Step ? "  - " : "- ") + text(each.sentence()));
     }
+  }
+
+  private static boolean precedesSteps(Remark remark) {
+    return !(remark instanceof Circumstance.Stretch);
   }
 
   public String written() {

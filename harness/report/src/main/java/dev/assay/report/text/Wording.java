@@ -1,6 +1,5 @@
 package dev.assay.report.text;
 
-import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LockStates;
@@ -144,14 +143,6 @@ public final class Wording {
       return all == 2 ? "both" : "all " + count(all);
     }
     return (some == 0 ? "none" : count(some)) + " of " + count(all);
-  }
-
-  public static String actor(Actor actor) {
-    return switch (actor) {
-      case Actor.Client(int number) -> "process " + number;
-      case Actor.Nemesis() -> "nemesis";
-      case Actor.Node(String name) -> name;
-    };
   }
 
   /** The event of a client's end: {@code client 2 ended: killed}. */

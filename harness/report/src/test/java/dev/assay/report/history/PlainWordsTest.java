@@ -8,7 +8,6 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.report.text.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +32,7 @@ final class PlainWordsTest {
 
   private String headline(String guarantee, String anomaly) {
     return PlainWords.of(
-        Guarantee.invalid(guarantee, anomaly, "Process 13 is wrong.", List.of(), evidence),
-        new Names(10));
+        Guarantee.invalid(guarantee, anomaly, "Process 13 is wrong.", List.of(), evidence));
   }
 
   @Test
@@ -75,7 +73,7 @@ final class PlainWordsTest {
         Guarantee.invalid("linearizable", "stale-read", "", List.of(), evidence)
             .withDetails(Map.of("ambiguous", true));
 
-    assertThat(PlainWords.of(either, new Names(10))).startsWith("two operations disagree");
+    assertThat(PlainWords.of(either)).startsWith("two operations disagree");
   }
 
   @Test
@@ -96,8 +94,8 @@ final class PlainWordsTest {
 
   @Test
   void aUsersOwnGuaranteeKeepsItsReasonEvenIfItsAnomalyHasAFamiliarName() {
-    assertThat(headline("atomic-swap", "phantom")).isEqualTo("Client 3 is wrong");
-    assertThat(headline("order", "stale-read")).isEqualTo("Client 3 is wrong");
+    assertThat(headline("atomic-swap", "phantom")).isEqualTo("Process 13 is wrong");
+    assertThat(headline("order", "stale-read")).isEqualTo("Process 13 is wrong");
     assertThat(PlainWords.ofCause("atomic-swap", "lost"))
         .isEqualTo("“atomic-swap” is violated: lost");
   }
@@ -117,26 +115,5 @@ final class PlainWordsTest {
         .contains("linearizable", "progress")
         .allSatisfy(name ->
             assertThat(PlainWords.of(name, "novel")).as(name).doesNotContain("is violated", "{"));
-  }
-
-  @Test
-  void anOperationIsNumberedButAKeyOfTheSameNameIsNot() {
-    assertThat(
-            Names.numbered(List.of("Let r1 be the read on n1 on key r1.", "However, r1 saw r15.")))
-        .containsExactly("Let #1 be the read on n1 on key r1.", "However, #1 saw r15.");
-  }
-
-  @Test
-  void checkersSentencesGetThePagesNamesExceptInQuotations() {
-    String sentence =
-        "Process 13 saw “process 13 at 5.0 ms” in the read of null, from 30442.5 ms, within 50 ms.";
-
-    assertThat(new Names(10).in(sentence))
-        .isEqualTo(
-            "Client 3 saw “process 13 at 5.0 ms” in the read of nil, from 30.4425 s, within 50"
-                + " ms.");
-    assertThat(new Names(0).in(sentence)).startsWith("Process 13 saw");
-    assertThat(new Names(10).times("process 4711 exited at 12 ms"))
-        .isEqualTo("process 4711 exited at 0.012 s");
   }
 }

@@ -73,6 +73,7 @@ class ExplorePageTest {
         "stretches",
         2,
         List.of("A step. " + text),
+        List.of("A note. " + text),
         List.of("It reported: " + text, "  at apply " + text));
   }
 

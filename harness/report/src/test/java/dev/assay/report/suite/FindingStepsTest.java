@@ -2,10 +2,19 @@ package dev.assay.report.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.Limits;
+import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.judge.Judge;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.JudgementJson;
+import dev.assay.checker.verdict.Circumstance;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.Lines;
 import java.io.IOException;
@@ -20,16 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FindingStepsTest {
   @TempDir private Path folder;
 
-  private List<String> steps(List<String> story, List<Entry> evidence) throws IOException {
-    Map<String, Object> other =
-        Map.of("verdict", "invalid", "reason", "Slow.", "story", List.of("Step 1, at 1.0 ms: no."));
-    var lines = evidence.stream().map(EntryJson::toMap).toList();
-    Map<String, Object> leading =
-        Map.of("verdict", "invalid", "reason", "Lost.", "story", story, "evidence", lines);
-    Files.writeString(
-        new RunFiles(folder).verdict(),
-        EntryJson.valueText(Map.of("reason", "Lost.", "guarantees", List.of(other, leading))));
-    return FindingSteps.of(new RunFiles(folder), "Lost.");
+  private static List<String> steps(List<? extends Remark> remarks, List<Entry> evidence) {
+    return FindingSteps.of(remarks, evidence).sentences();
   }
 
   @Test
@@ -42,11 +43,11 @@ class FindingStepsTest {
             .invoke(2_000, 1, "read", 2, null)
             .complete(2_010, EntryType.OK, 1, "read", 2, Nil.NIL)
             .history();
-    List<String> story =
+    List<Remark> story =
         List.of(
-            "Let w1 be the write of 5.",
-            "Step 1, at 524.1 ms: n1 was cut off. Assay then waited for a leader.",
-            "Meanwhile: kill of n2, from 700.0 ms to 900.0 ms.");
+            new Remark.Note("Later, also lost."),
+            new Circumstance.Step(1, 524_100_000, -1, "n1 was cut off", List.of("waited")),
+            new Circumstance.Fault("kill of n2", 700_000_000, 900_000_000, false));
     assertThat(steps(story, evidence))
         .containsExactly(
             "At 0.524 s: n1 was cut off.",
@@ -58,10 +59,34 @@ class FindingStepsTest {
 
   @Test
   void aFindingHasTheStepsOfItsOwnViolationEvenIfAnotherLeadsItsRun() throws IOException {
-    assertThat(steps(List.of("Step 1, at 2.0 ms: yes."), List.of()))
-        .containsExactly("At 0.002 s: yes.");
-    assertThat(FindingSteps.of(new RunFiles(folder), "A node exited. Slow."))
-        .containsExactly("At 0.001 s: no.");
+    List<Entry> history =
+        new Lines()
+            .event(0, new Actor.Nemesis(), Events.RUN, Map.of("concurrency", 10L))
+            .event(1, new Actor.Node("n1"), Events.LEADER, Map.of())
+            .event(2, new Actor.Node("n2"), Events.LEADER, Map.of())
+            .invoke(600, 13, "acquire", 1, null)
+            .complete(610, EntryType.OK, 13, "acquire", 1, null)
+            .history();
+    Guarantee slow =
+        Guarantee.invalid("grants", "slow", "Slow.", List.of(), history.subList(3, 5))
+            .remarking(List.of(new Remark.KnownIssue("store", "It is slow.")));
+    Guarantee lost = Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of());
+    Judgement judgement =
+        Judge.judge(history, List.of((_, _) -> List.of(lost, slow)), Limits.DEFAULT);
+    RunFiles files = new RunFiles(folder);
+    Files.write(
+        files.history(),
+        history.stream().map(it -> EntryJson.valueText(EntryJson.toMap(it))).toList());
+    Files.writeString(files.verdict(), JudgementJson.toLine(judgement, Map.of()));
+
+    assertThat(FindingSteps.of(files, "Lost.")).isEqualTo(FindingSteps.NONE);
+    assertThat(FindingSteps.of(files, "A node exited. Slow."))
+        .isEqualTo(
+            new FindingSteps(
+                List.of(
+                    "At 0.002 s: n2 replaces n1 as leader.",
+                    "At 0.610 s: client 3 succeeded in “acquire x”."),
+                List.of("Known issue in store: It is slow.")));
   }
 
   @Test
@@ -72,21 +97,22 @@ class FindingStepsTest {
             .complete(610, EntryType.OK, 1, "acquire", 1, Map.of("token", Nil.NIL))
             .invoke(700, 2, "acquire", 2, null)
             .complete(710, EntryType.OK, 2, "acquire", 2, Map.of("token", 7L))
-            .invoke(800, 1, "work", 3, null)
-            .complete(810, EntryType.OK, 1, "work", 3, null)
+            .invoke(800, 1, "alive", 3, null)
+            .complete(810, EntryType.OK, 1, "alive", 3, null)
             .history();
     assertThat(steps(List.of(), evidence))
         .containsExactly(
             "At 0.610 s: process 1 succeeded in “acquire x”.",
             "At 0.710 s: process 2 succeeded in “acquire x” with {token: 7}.",
-            "At 0.810 s: process 1 succeeded in “work x”.");
+            "At 0.810 s: process 1 succeeded in “alive x”.");
   }
 
   @Test
   void aLongListKeepsItsBeginningAndItsEnd() throws IOException {
-    List<String> story =
+    List<Circumstance.Step> story =
         IntStream.rangeClosed(1, 30)
-            .mapToObj(at -> "Step %d, at %d.0 ms: n1 was elected.".formatted(at, at))
+            .mapToObj(
+                at -> new Circumstance.Step(at, at * 1_000_000L, -1, "n1 was elected", List.of()))
             .toList();
     assertThat(steps(story, List.of()))
         .hasSize(21)
@@ -97,8 +123,8 @@ class FindingStepsTest {
   @Test
   void aMissingOrDamagedVerdictHasNoSteps() throws IOException {
     RunFiles files = new RunFiles(folder);
-    assertThat(FindingSteps.of(files, "Lost.")).isEmpty();
+    assertThat(FindingSteps.of(files, "Lost.")).isEqualTo(FindingSteps.NONE);
     Files.writeString(files.verdict(), "{\"guarantees\":[");
-    assertThat(FindingSteps.of(files, "Lost.")).isEmpty();
+    assertThat(FindingSteps.of(files, "Lost.")).isEqualTo(FindingSteps.NONE);
   }
 }

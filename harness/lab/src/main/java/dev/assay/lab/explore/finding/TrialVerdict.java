@@ -1,5 +1,7 @@
 package dev.assay.lab.explore.finding;
 
+import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.FaultFields;
@@ -9,6 +11,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.engine.Run;
@@ -18,10 +21,12 @@ import dev.assay.lab.RunFindings;
 import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Outcome.Doubt;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Violations;
 import dev.assay.report.suite.Status;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -55,14 +60,25 @@ public final class TrialVerdict {
             .filter(each -> !excused(each, history, nodes))
             .toList();
     if (broken.isEmpty()) {
-      Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
-      return judgement.guarantees().stream()
-          .filter(Guarantee::isSuspected)
-          .findFirst()
-          .map(it -> Outcome.suspicion(job, proven, it.reason(), run.millis()))
-          .orElseGet(() -> Outcome.of(job, status, proven, judgement.reason(), run.millis()));
+      return withoutViolation(job, proven, judgement);
     }
     return invalid(job, proven, broken, nodes);
+  }
+
+  private Outcome withoutViolation(Job job, boolean proven, Judgement judgement) {
+    List<Guarantee> all = judgement.guarantees();
+    Optional<Guarantee> suspected = all.stream().filter(Guarantee::isSuspected).findFirst();
+    if (suspected.isPresent()) {
+      return Outcome.unknown(job, Doubt.SUSPECTED, proven, suspected.get().reason(), run.millis());
+    }
+    if (ReportOrder.leadsWith(all, GapExcuses.DETAIL)) {
+      return Outcome.unknown(job, Doubt.GAP, proven, judgement.reason(), run.millis());
+    }
+    if (ReportOrder.leadsWith(all, MissedTraffic.BETWEEN_NODES)) {
+      return Outcome.unknown(job, Doubt.UNUSED_LINKS, proven, judgement.reason(), run.millis());
+    }
+    Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
+    return Outcome.of(job, status, proven, judgement.reason(), run.millis());
   }
 
   private Outcome invalid(Job job, boolean proven, List<Guarantee> broken, Set<String> nodes) {

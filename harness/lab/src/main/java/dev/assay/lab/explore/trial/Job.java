@@ -94,7 +94,7 @@ public record Job(
             .formatted(
                 trial.workload(),
                 count,
-                count == 1 ? "fault sequence" : "fault sequences",
+                count == 1 ? "stretch" : "stretches",
                 SearchSummary.Source.plain(purpose.source()),
                 nodes == null || nodes == 1 ? "" : " on " + nodes + " nodes");
       }

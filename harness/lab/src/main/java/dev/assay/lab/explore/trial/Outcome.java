@@ -7,6 +7,7 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.lab.ViolationClass;
 import dev.assay.report.suite.Status;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param proven whether all its faults were proven, so that it reached its crash point; for
  *     stretches, whether they caused an election
  * @param anomaly the violation of an invalid trial, as {@code guarantee: anomaly}
- * @param cause the title of a node's exit, or the mark of a {@link #suspicion}; else empty
+ * @param cause the title of a node's exit, or the mark of a {@link Doubt}; else empty
  * @param folder the run's folder, relative to the search's; it is kept only for a finding
  * @param endMillis the search's elapsed time when the trial ended
  * @param ownMillis see {@link OwnCost}; null on virtual time, or if it did not run
@@ -37,7 +38,19 @@ public record Outcome(
     @Nullable Long ownMillis,
     @Nullable Violations violations,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Shrunk shrunk) {
-  private static final String SUSPECTED = "suspected";
+  /** Why a trial has no verdict, where the search acts on that. Journals store these names. */
+  public enum Doubt {
+    /** It has a {@linkplain Guarantee#suspected suspected} violation. */
+    SUSPECTED,
+    /** A gap of virtual time could explain its failure. */
+    GAP,
+    /** The nodes have not used the links that its faults hit. */
+    UNUSED_LINKS;
+
+    private String mark() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /**
    * The smallest trial that shows the violation without omitting operations.
@@ -76,14 +89,14 @@ public record Outcome(
         job, status, proven, "", "", reason, Feedback.NONE, "", millis, 0, null, null, null);
   }
 
-  /** A trial with a {@linkplain Guarantee#suspected suspected} violation. */
-  public static Outcome suspicion(Job job, boolean proven, String reason, long millis) {
+  /** A trial without a verdict. */
+  public static Outcome unknown(Job job, Doubt doubt, boolean proven, String reason, long millis) {
     return new Outcome(
         job,
         Status.UNKNOWN,
         proven,
         "",
-        SUSPECTED,
+        doubt.mark(),
         reason,
         Feedback.NONE,
         "",
@@ -94,8 +107,8 @@ public record Outcome(
         null);
   }
 
-  public boolean hasSuspicion() {
-    return status == Status.UNKNOWN && cause.equals(SUSPECTED);
+  public boolean has(Doubt doubt) {
+    return status == Status.UNKNOWN && cause.equals(doubt.mark());
   }
 
   public Outcome violating(String newAnomaly, String newCause, @Nullable Violations all) {

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.trial;
 
-import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.Status;
@@ -43,7 +42,7 @@ public final class UnprovenFaults {
     clocksPreventStart |= failedByClocks(outcome);
     linksUnused |=
         !job.trial().plan().runsDuringStart()
-            && outcome.reason().contains(MissedTraffic.BETWEEN_NODES)
+            && outcome.has(Outcome.Doubt.UNUSED_LINKS)
             && proven.stream().noneMatch(use -> isBetweenNodes(use.kind));
   }
 

@@ -128,7 +128,7 @@ final class LockClient implements Client {
     String lock = folder + "/" + operation.key();
     return switch (operation.f()) {
       case "acquire" -> acquire(bytes(lock), value, member);
-      case "work" -> work(bytes(lock + "-resource"), value, member);
+      case "alive" -> work(bytes(lock + "-resource"), value, member);
       case "release" -> release(member);
       default -> throw new IllegalArgumentException("unknown lock operation: " + operation);
     };
