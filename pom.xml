@@ -43,10 +43,9 @@
     <module>harness/report</module>
     <module>harness/engine</module>
     <module>harness/lab</module>
-    <module>reference-server/testbed</module>
+    <module>harness/testbed</module>
     <module>harness/output</module>
-    <module>reference-server/commands</module>
-    <module>harness/bench</module>
+    <module>tools</module>
     <module>harness/junit</module>
     <module>harness/testcontainers</module>
     <module>harness/cli</module>
@@ -181,12 +180,7 @@
       </dependency>
       <dependency>
         <groupId>dev.assay</groupId>
-        <artifactId>assay-commands</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.assay</groupId>
-        <artifactId>assay-bench</artifactId>
+        <artifactId>assay-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,7 +25,8 @@ final class Release {
 
   /** A link to Assay's own sources, which are not packed. Only its text remains. */
   private static final String SOURCE_LINK =
-      "\\[([^]]+)]\\((?:\\.\\./)*(?:harness|nemesis|reference-server(?!/docs)|workloads)/[^)]*\\)";
+      "\\[([^]]+)]\\((?:\\.\\./)*"
+          + "(?:harness|nemesis|reference-server(?!/docs)|tools|workloads)/[^)]*\\)";
 
   private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =

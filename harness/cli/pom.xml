@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-bench</artifactId>
+      <artifactId>assay-generate</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
@@ -33,7 +33,17 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-commands</artifactId>
+      <artifactId>assay-testbed</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-output</artifactId>
+    </dependency>
+    <!-- Its commands are found through the service loader. -->
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-tools</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>

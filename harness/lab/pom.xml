@@ -9,7 +9,7 @@
   </parent>
   <artifactId>assay-lab</artifactId>
   <name>assay-lab</name>
-  <description>Many runs: suites, exploration, published bugs, shrinking</description>
+  <description>Many runs: suites, exploration, shrinking</description>
   <properties>
     <assay.module>dev.assay.lab</assay.module>
     <test.forks>${long.test.forks}</test.forks>

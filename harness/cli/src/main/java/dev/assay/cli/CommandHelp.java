@@ -28,7 +28,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Completes the help of every command: labels and valid values of options, groups of options and of
- * subcommands, and examples. The texts are in {@code help.properties}.
+ * subcommands, and examples. The texts are in the {@code help.properties} of its module.
  */
 final class CommandHelp implements IModelTransformer {
   static final String BUNDLE = "dev.assay.cli.help";
@@ -121,7 +121,7 @@ final class CommandHelp implements IModelTransformer {
   }
 
   private static List<String> lines(CommandSpec command, String section) {
-    ResourceBundle texts = ResourceBundle.getBundle(BUNDLE);
+    ResourceBundle texts = command.resourceBundle();
     String key = command.qualifiedName(".") + "." + section;
     return texts.containsKey(key) ? texts.getString(key).lines().toList() : List.of();
   }

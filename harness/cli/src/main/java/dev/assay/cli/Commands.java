@@ -1,17 +1,19 @@
 package dev.assay.cli;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.cli.bench.BenchCommand;
+import dev.assay.cli.backup.BackupCommands;
 import dev.assay.cli.bugs.BugsCommand;
 import dev.assay.cli.check.CheckCommand;
 import dev.assay.cli.check.ConvertCommand;
 import dev.assay.cli.check.GenerateCommand;
+import dev.assay.cli.output.CommandProvider;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.results.CompareCommand;
 import dev.assay.cli.results.MergeCommand;
 import dev.assay.cli.results.ReportCommand;
 import dev.assay.cli.results.ServeCommand;
+import dev.assay.cli.ring.RingCommand;
 import dev.assay.cli.run.DoctorCommand;
 import dev.assay.cli.run.ExploreCommand;
 import dev.assay.cli.run.InitCommand;
@@ -20,9 +22,6 @@ import dev.assay.cli.run.SimulateCommand;
 import dev.assay.cli.run.SuiteCommand;
 import dev.assay.cli.run.TryCommand;
 import dev.assay.cli.shrink.ShrinkCommand;
-import dev.assay.commands.ServerCommand;
-import dev.assay.commands.backup.BackupCommands;
-import dev.assay.commands.ring.RingCommand;
 import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
@@ -38,6 +37,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -62,7 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "assay",
     resourceBundle = CommandHelp.BUNDLE,
     mixinStandardHelpOptions = true,
-    modelTransformer = CommandHelp.class,
+    modelTransformer = Commands.WithProvided.class,
     subcommands = {
       RunCommand.class,
       TryCommand.class,
@@ -79,7 +80,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
       CompareCommand.class,
       ServeCommand.class,
       DoctorCommand.class,
-      BenchCommand.class,
       RingCommand.class,
       ServerCommand.class,
       BackupCommands.Create.class,
@@ -91,6 +91,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
     })
 public final class Commands implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** Adds the commands of other modules, and then completes the help of all. */
+  static final class WithProvided implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec assay) {
+      ServiceLoader.load(CommandProvider.class).forEach(each -> each.addTo(assay.commandLine()));
+      return new CommandHelp().transform(assay);
+    }
+  }
 
   /** A root with only {@code check}: building the others takes longer than most checks. */
   @Command(

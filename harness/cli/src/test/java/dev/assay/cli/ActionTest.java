@@ -18,7 +18,8 @@ final class ActionTest {
       """
       mkdir -p action/.build action/.ci bin && touch assay.yaml 0.schedule 1.schedule 2.schedule
       cp "$ROOT/.build/action" "$ROOT/.build/commit" action/.build && cp "$ROOT/.ci/jdk" action/.ci
-      (cd action && mkdir harness reference-server nemesis workloads examples && touch pom.xml)
+      (cd action && mkdir harness reference-server nemesis workloads tools examples)
+      touch action/pom.xml
       cat > bin/sudo <<'END'
       #!/bin/sh
       (IFS='|'; echo "$*") >> calls

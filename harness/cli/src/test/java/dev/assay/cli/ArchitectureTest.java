@@ -44,8 +44,7 @@ final class ArchitectureTest {
           Map.entry("reference-server/server", "server"),
           Map.entry("reference-server/ring", "ring"),
           Map.entry("reference-server/simulator", "simulator"),
-          Map.entry("reference-server/testbed", "testbed"),
-          Map.entry("reference-server/commands", "commands"),
+          Map.entry("harness/testbed", "testbed"),
           Map.entry("harness/output", "output"),
           Map.entry("harness/history", "history"),
           Map.entry("harness/generate", "generate"),
@@ -56,7 +55,7 @@ final class ArchitectureTest {
           Map.entry("harness/plugin", "plugin"),
           Map.entry("harness/report", "report"),
           Map.entry("harness/lab", "lab"),
-          Map.entry("harness/bench", "bench"),
+          Map.entry("tools", "tools"),
           Map.entry("harness/engine", "engine"),
           Map.entry("harness/junit", "junit"),
           Map.entry("harness/testcontainers", "testcontainers"),
@@ -98,11 +97,10 @@ final class ArchitectureTest {
           Map.entry("lab", List.of("engine")),
           Map.entry("testbed", List.of("lab", "simulator")),
           Map.entry("output", List.of("lab")),
-          Map.entry("commands", List.of("output", "testbed")),
-          Map.entry("bench", List.of("testbed", "generate")),
+          Map.entry("tools", List.of("output", "testbed", "generate")),
           Map.entry("junit", List.of("engine")),
           Map.entry("testcontainers", List.of("junit")),
-          Map.entry("cli", List.of("bench", "commands")));
+          Map.entry("cli", List.of("output", "testbed", "generate")));
 
   /** The server's core, which the simulator runs as it is. */
   private static final String[] CORE = {
@@ -240,7 +238,7 @@ final class ArchitectureTest {
 
   /** {@code RecorderProcess} is a process of its own. */
   @ParameterizedTest
-  @ValueSource(strings = {"harness/engine", "harness/lab", "reference-server/testbed"})
+  @ValueSource(strings = {"harness/engine", "harness/lab", "harness/testbed"})
   void runsDoNotDependOnTheCommandLine(String folder) {
     noClasses()
         .that()
@@ -276,7 +274,23 @@ final class ArchitectureTest {
   @ValueSource(strings = {"harness/core", "harness/engine", "harness/lab"})
   void theHarnessBuildsWithoutTheReferenceServer(String folder) {
     assertThat(tree.lines(Path.of(folder, "pom.xml")))
-        .noneMatch(Pattern.compile("assay-(server|ring|simulator|testbed|commands)").asPredicate());
+        .noneMatch(Pattern.compile("assay-(server|ring|simulator|testbed)").asPredicate());
+  }
+
+  /** Poms decide what a module's code and tests can use. */
+  @Test
+  void theReferenceServerDependsOnlyOnTheInterfacesOfTheHarness() {
+    Pattern artifact = Pattern.compile("<artifactId>assay-(.*)</artifactId>");
+    List<String> used =
+        tree.modules().stream()
+            .filter(module -> module.startsWith("reference-server/"))
+            .flatMap(module -> tree.lines(Path.of(module, "pom.xml")).stream())
+            .flatMap(line -> artifact.matcher(line).results())
+            .map(found -> found.group(1))
+            .toList();
+    assertThat(used)
+        .contains("core")
+        .isSubsetOf("history", "checker", "core", "server", "ring", "simulator", "conformance");
   }
 
   /** Other differences belong into the backend. */

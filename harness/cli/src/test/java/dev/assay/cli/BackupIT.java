@@ -2,9 +2,9 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.cli.backup.HeldFiles;
+import dev.assay.cli.backup.NodeFiles;
 import dev.assay.cli.output.ExitCode;
-import dev.assay.commands.backup.HeldFiles;
-import dev.assay.commands.backup.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -82,7 +82,7 @@ class LauncherTest {
     home = Files.createDirectory(folder.resolve("project"));
     Path launcher = SourceTree.ofProject().root().resolve("assay");
     script(home.resolve("assay"), Files.readString(launcher));
-    for (String module : List.of("reference-server", "harness", "nemesis", "workloads")) {
+    for (String module : List.of("reference-server", "harness", "nemesis", "workloads", "tools")) {
       Files.createDirectory(home.resolve(module));
     }
     for (String template : templates()) {

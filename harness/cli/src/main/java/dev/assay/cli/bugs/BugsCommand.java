@@ -5,20 +5,12 @@ import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
-import dev.assay.testbed.search.SearchScore;
 import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** The parent of the commands for seeded bugs, published bugs and mutants. */
-@Command(
-    name = "bugs",
-    subcommands = {
-      BugsCommand.BugsListCommand.class,
-      BugsHuntCommand.class,
-      PublishedCommand.class,
-      MutantsCommand.class
-    })
+/** Lists the seeded bugs. The module {@code tools} adds the other subcommands. */
+@Command(name = "bugs", subcommands = BugsCommand.BugsListCommand.class)
 public final class BugsCommand extends Subcommand {
   @Override
   public Integer call() {
@@ -30,7 +22,7 @@ public final class BugsCommand extends Subcommand {
     @Override
     public Integer call() {
       for (SearchTarget target : SearchTargets.targets()) {
-        printEither(SearchScore.declared(target), () -> describe(target, System.out));
+        printEither(target.json(), () -> describe(target, System.out));
       }
       System.err.printf(
           "%d seeded bugs (%d have no effect that a client can observe), and %d negative controls"

@@ -1,4 +1,4 @@
-/** The {@code bugs} commands, for the seeded bugs and the published ones. */
+/** {@code assay bugs list}: the seeded bugs that {@code --bug} enables. */
 @NullMarked
 package dev.assay.cli.bugs;
 

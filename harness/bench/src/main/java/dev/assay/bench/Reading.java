@@ -1,4 +1,0 @@
-package dev.assay.bench;
-
-/** One number of one round of a benchmark. */
-record Reading(String name, String unit, double value) {}

@@ -1,5 +1,0 @@
-/** Benchmarks of the checkers, the runner, the simulator and servers. */
-@NullMarked
-package dev.assay.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code assay ring}: which ensemble owns which path, and what a join or a leave would move. */
-@NullMarked
-package dev.assay.commands.ring;
-
-import org.jspecify.annotations.NullMarked;
