@@ -5,22 +5,20 @@ import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.lab.RunFindings;
+import dev.assay.lab.Trials;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
+import dev.assay.tools.detection.Attempts;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The search for one target from one base seed. Seeds may run in parallel; the lowest one whose run
- * is invalid or broken decides, once all before it are done, and later ones are ignored. Results
- * may be read once the search is decided or none of its runs is in progress.
- */
-public final class BugSearch {
+/** The search for one target from one base seed. The first invalid or broken run decides it. */
+final class BugSearch extends Attempts<BugSearch.Tried> {
   /** If a larger share of a negative control's runs is unknown, it exercises too little. */
   private static final double MOST_UNKNOWN = 0.25;
 
@@ -29,79 +27,52 @@ public final class BugSearch {
   private final SearchTarget target;
   private final long base;
   private final String lacking;
-  private final TreeMap<Integer, Tried> tried = new TreeMap<>();
-  private int seeds;
-  private int started;
-  private long beganNanos;
-  private long tookNanos;
-
-  record Attempt(BugSearch search, int index) {}
+  private final Trials.Trial<Integer, Tried> trial;
 
   /** The result of one seed; {@code fault} is empty unless a run was broken. */
   record Tried(
       @Nullable RunFindings seen, @Nullable RunFindings withoutBug, String fault, long cpuNanos) {}
 
   /** A non-empty {@code lacking} is the reason why the search cannot start; no seed runs then. */
-  BugSearch(SearchTarget target, long base, int seeds, String lacking) {
+  BugSearch(
+      SearchTarget target,
+      long base,
+      int seeds,
+      String lacking,
+      Trials.Trial<Integer, Tried> trial) {
+    super(lacking.isEmpty() ? seeds : 0, seeds);
     this.target = target;
     this.base = base;
-    this.seeds = lacking.isEmpty() ? seeds : 0;
     this.lacking = lacking;
+    this.trial = trial;
   }
 
-  public SearchTarget target() {
+  SearchTarget target() {
     return target;
   }
 
-  public long base() {
+  long base() {
     return base;
   }
 
-  /** How many seeds count: the budget, or those up to the one that decides. */
-  int seeds() {
-    return seeds;
+  @Override
+  protected Tried attempt(int index) throws IOException, InterruptedException {
+    return trial.run(index);
   }
 
-  int running() {
-    return started - tried.size();
-  }
-
-  boolean waiting() {
-    return started < seeds;
-  }
-
-  boolean decided() {
-    return !waiting() && tried.headMap(seeds).size() == seeds;
-  }
-
-  Attempt start(long nowNanos) {
-    beganNanos = started == 0 ? nowNanos : beganNanos;
-    return new Attempt(this, started++);
-  }
-
-  /** Returns whether this result decided the search. */
-  boolean finish(int index, Tried result, long nowNanos) {
-    tried.put(index, result);
-    if (index >= seeds) {
-      return false;
-    }
-    if (!result.fault().isEmpty() || (result.seen() != null && result.seen().invalid())) {
-      seeds = index + 1;
-    }
-    tookNanos = nowNanos - beganNanos;
-    return decided();
+  @Override
+  protected boolean decides(List<Tried> results) {
+    Tried last = results.getLast();
+    return !last.fault().isEmpty() || (last.seen() != null && last.seen().invalid());
   }
 
   private Tried last() {
-    return tried.getOrDefault(seeds - 1, UNTRIED);
+    return results().isEmpty() ? UNTRIED : results().getLast();
   }
 
   /** The runs that count, the one that caught the target included. */
   List<RunFindings> runs() {
-    return tried.headMap(seeds).values().stream()
-        .map(Tried::seen)
-        .filter(Objects::nonNull)
-        .toList();
+    return results().stream().map(Tried::seen).filter(Objects::nonNull).toList();
   }
 
   private List<RunFindings> unknown() {
@@ -113,12 +84,8 @@ public final class BugSearch {
     return runs().stream().filter(RunFindings::invalid).findFirst();
   }
 
-  long millis() {
-    return tookNanos / 1_000_000;
-  }
-
   long cpuMillis() {
-    return tried.headMap(seeds).values().stream().mapToLong(Tried::cpuNanos).sum() / 1_000_000;
+    return results().stream().mapToLong(Tried::cpuNanos).sum() / 1_000_000;
   }
 
   SearchOutcome outcome() {
@@ -136,7 +103,7 @@ public final class BugSearch {
       return caught == null ? SearchOutcome.EQUIVALENT : SearchOutcome.NOT_EQUIVALENT;
     }
     if (target.isControl()) {
-      boolean idle = unknown().size() > seeds * MOST_UNKNOWN;
+      boolean idle = unknown().size() > runs().size() * MOST_UNKNOWN;
       return caught != null
           ? SearchOutcome.FLAGGED
           : idle ? SearchOutcome.IDLE : SearchOutcome.CLEAN;
@@ -152,7 +119,7 @@ public final class BugSearch {
   }
 
   /** The result in a few words. */
-  public String text() {
+  String text() {
     String counted = runs().size() == 1 ? "1 seed" : runs().size() + " seeds";
     int unknown = unknown().size();
     // Prefer CPU time: wall-clock time means little on a shared machine.
@@ -169,7 +136,7 @@ public final class BugSearch {
   }
 
   /** The deciding run's reason in one sentence, or why no run was possible; else empty. */
-  public String reason() {
+  String reason() {
     return switch (outcome()) {
       case BROKEN -> last().fault();
       case IDLE -> unknown().getFirst().reason();
@@ -178,7 +145,7 @@ public final class BugSearch {
   }
 
   /** The command that repeats the invalid run; empty if there was none. */
-  public String replay() {
+  String replay() {
     return caught().map(run -> replay(run.spec())).orElse("");
   }
 
@@ -189,10 +156,6 @@ public final class BugSearch {
         ? PastedCommand.of(
             "run", "--cluster", spec.cluster(), "--bug", target.name(), "--seed", "" + spec.seed())
         : RepeatCommand.of(spec, spec.faults());
-  }
-
-  HuntTable.Try row() {
-    return new HuntTable.Try(base, outcome().verdict(), text(), reason(), replay());
   }
 
   Map<String, Object> json() {

@@ -145,7 +145,7 @@ public final class BugsHuntCommand extends Subcommand.WithResults {
     text.println();
     for (SearchScore score : searched.scores()) {
       text.printf("%-34s %-11s %s%n", score.target().name(), score.outcome().word(), score.seeds());
-      if (score.outcome().verdict() != Verdict.VALID) {
+      if (score.verdict() != Verdict.VALID) {
         score.searches().forEach(search -> complain(search, text));
       }
     }

@@ -1,34 +1,68 @@
 package dev.assay.tools.hunt;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.engine.Versions;
 import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
-import dev.assay.tools.hunt.HuntTable.Kind;
-import dev.assay.tools.hunt.HuntTable.Row;
+import dev.assay.testbed.bugs.SearchTarget;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Writes {@code hunt.html}: one file that opens from disk. */
-public record HuntPage(HuntTable table, Path file, Html html) {
+record HuntPage(SearchFiles hunt, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "hunt", "print");
-  private static final Comparator<Row> FAILURES_FIRST =
-      Comparator.comparingInt((Row row) -> Wording.badness(row.verdict())).thenComparing(Row::name);
+  private static final Comparator<SearchScore> FAILURES_FIRST =
+      Comparator.comparingInt((SearchScore score) -> Wording.badness(score.verdict()))
+          .thenComparing(score -> score.target().name());
+
+  /** The table of the page that a target belongs to. */
+  private enum Kind {
+    BUG(
+        "bugs",
+        "Bugs",
+        "Assay must catch each of these bugs. The rate is the share of searches (one per base seed)"
+            + " that caught the bug."),
+    CONTROL(
+        "twins",
+        "Negative controls",
+        "The server is correct in these runs. The rate is the share of searches that raised a false"
+            + " alarm."),
+    EQUIVALENT(
+        "not-visible",
+        "Not visible",
+        "These bugs violate no guarantee, because another part of the server compensates.");
+
+    final String id;
+    final String title;
+    final String caption;
+
+    Kind(String id, String title, String caption) {
+      this.id = id;
+      this.title = title;
+      this.caption = caption;
+    }
+
+    static Kind of(SearchTarget target) {
+      return target.isControl() ? CONTROL : target.isEquivalent() ? EQUIVALENT : BUG;
+    }
+  }
 
   /** Writes the page atomically. */
-  public static void write(HuntTable table, Path file) throws IOException {
-    String title = "Seeded bugs · " + Wording.title(table.verdict());
-    new Page(title, STYLES, new HuntPage(table, file, new Html()).body())
+  static void write(SearchFiles hunt) throws IOException {
+    String title = "Seeded bugs · " + Wording.title(hunt.verdict());
+    new Page(title, STYLES, new HuntPage(hunt, new Html()).body())
         .script(Page.COPYING)
-        .write(file);
+        .write(hunt.page());
   }
 
   private String body() {
-    html.masthead("search for seeded bugs in " + table.where(), Breadcrumbs.above(file));
+    String where = SearchMethod.on(hunt.backend()).setup().where();
+    html.masthead("search for seeded bugs in " + where, Breadcrumbs.above(hunt.page()));
     List.of(Kind.values()).forEach(this::link);
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");
@@ -38,8 +72,11 @@ public record HuntPage(HuntTable table, Path file, Html html) {
     return html.close().finished();
   }
 
-  private List<Row> of(Kind kind) {
-    return table.rows().stream().filter(row -> row.kind() == kind).sorted(FAILURES_FIRST).toList();
+  private List<SearchScore> of(Kind kind) {
+    return hunt.scores().stream()
+        .filter(row -> Kind.of(row.target()) == kind)
+        .sorted(FAILURES_FIRST)
+        .toList();
   }
 
   private void link(Kind kind) {
@@ -49,32 +86,32 @@ public record HuntPage(HuntTable table, Path file, Html html) {
   }
 
   private void summary() {
-    VerdictBadge.openHeadline(html, table.verdict(), word(table.verdict()));
-    String clean = good(Kind.TWIN) + " negative controls clean";
+    VerdictBadge.openHeadline(html, hunt.verdict(), word(hunt.verdict()));
+    String clean = good(Kind.CONTROL) + " negative controls clean";
     html.text(" ").leaf("span", good(Kind.BUG) + " bugs caught, " + clean).close();
     html.leaf("p", failures(), "class", "reason").close(2);
     html.open("dl", "class", "facts");
     html.fact("Bugs caught", good(Kind.BUG));
-    html.fact("Controls clean", good(Kind.TWIN));
+    html.fact("Controls clean", good(Kind.CONTROL));
     html.fact("Not visible", Long.toString(of(Kind.EQUIVALENT).size()));
-    html.fact("Runs", Wording.count(table.runs()));
-    html.fact("Took", Wording.lasting(table.millis() * 1_000_000));
-    html.fact("Seed", Long.toString(table.seed()));
-    html.close().repeat("Repeat this search", table.command()).close();
+    html.fact("Runs", Wording.count(hunt.runs()));
+    html.fact("Took", Wording.lasting(hunt.millis() * 1_000_000));
+    html.fact("Seed", Long.toString(hunt.seed()));
+    html.close().repeat("Repeat this search", hunt.command()).close();
   }
 
   private String good(Kind kind) {
-    List<Row> rows = of(kind);
+    List<SearchScore> rows = of(kind);
     long good = rows.stream().filter(row -> row.verdict() == Verdict.VALID).count();
     return good + " of " + rows.size();
   }
 
   private String failures() {
     List<String> bad =
-        table.rows().stream()
+        hunt.scores().stream()
             .filter(row -> row.verdict() != Verdict.VALID)
             .sorted(FAILURES_FIRST)
-            .map(row -> row.name() + " (" + row.word() + ")")
+            .map(row -> row.target().name() + " (" + row.outcome().word() + ")")
             .toList();
     return bad.isEmpty()
         ? "Every verdict is based on run histories alone, without access to the server's internal"
@@ -83,7 +120,7 @@ public record HuntPage(HuntTable table, Path file, Html html) {
   }
 
   private void rows(Kind kind) {
-    List<Row> rows = of(kind);
+    List<SearchScore> rows = of(kind);
     if (rows.isEmpty()) {
       return;
     }
@@ -95,36 +132,37 @@ public record HuntPage(HuntTable table, Path file, Html html) {
     html.close(4);
   }
 
-  private void row(Row row) {
-    html.open("tr").open("th", "scope", "row").leaf("div", row.name(), "class", "value");
-    html.leaf("p", row.about(), "class", "about");
-    if (!row.why().isEmpty()) {
-      html.leaf("p", row.why(), "class", "why");
+  private void row(SearchScore row) {
+    html.open("tr").open("th", "scope", "row").leaf("div", row.target().name(), "class", "value");
+    html.leaf("p", row.target().about().change(), "class", "about");
+    if (row.target().isEquivalent()) {
+      html.leaf("p", row.target().equivalent(), "class", "why");
     }
     details(row);
     html.close().open("td");
-    html.badge(row.verdict().word(), Wording.mark(row.verdict()), row.word());
+    html.badge(row.verdict().word(), Wording.mark(row.verdict()), row.outcome().word());
     html.close().open("td").open("ul", "class", "seen");
     row.seen().forEach(anomaly -> html.leaf("li", anomaly));
     html.close(2).open("td").open("ul", "class", "seen");
-    row.tries().forEach(one -> html.leaf("li", one.text(), "class", one.verdict().word()));
+    row.searches()
+        .forEach(one -> html.leaf("li", one.text(), "class", one.outcome().verdict().word()));
     html.close(2).number(Math.round(row.rate() * 100) + " %").close();
   }
 
-  private void details(Row row) {
+  private void details(SearchScore row) {
     html.open("details");
     if (row.verdict() != Verdict.VALID) {
       html.with("open", "open");
     }
     html.leaf("summary", "Search details").open("dl", "class", "figures");
     row.facts().forEach(html::fact);
-    for (HuntTable.Try one : row.tries()) {
+    for (BugSearch one : row.searches()) {
       if (!one.reason().isEmpty()) {
         html.fact("Base seed " + one.base(), Wording.shortened(one.reason(), 400));
       }
-      if (!one.command().isEmpty()) {
+      if (!one.replay().isEmpty()) {
         html.open("div").leaf("dt", "Repeat this run").open("dd");
-        html.command(one.command()).close(2);
+        html.command(one.replay()).close(2);
       }
     }
     html.close(2);
@@ -143,10 +181,12 @@ public record HuntPage(HuntTable table, Path file, Html html) {
             + " bug is listed as “not visible” if other parts of the server compensate for it, so"
             + " its runs must not be invalid either.");
     html.open("dl", "class", "details");
-    html.fact("Started", table.began());
-    html.fact(
-        "Base seeds", String.join(", ", table.bases().stream().map(String::valueOf).toList()));
-    html.versions(table.versions()).close().open("p", "class", "note").text("Related files: ");
+    html.fact("Started", hunt.began().toString());
+    html.fact("Base seeds", String.join(", ", hunt.bases().stream().map(String::valueOf).toList()));
+    html.versions(new TreeMap<>(Versions.all()))
+        .close()
+        .open("p", "class", "note")
+        .text("Related files: ");
     html.leaf("a", "hunt.json", "href", "hunt.json").close(2);
   }
 

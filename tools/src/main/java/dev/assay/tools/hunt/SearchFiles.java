@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A finished search for seeded bugs; writes {@code hunt.json} and {@code hunt.html}. */
-public record SearchFiles(
+record SearchFiles(
     Path folder,
     Backend backend,
     long seed,
@@ -26,19 +26,19 @@ public record SearchFiles(
     long millis,
     String command,
     List<SearchScore> scores) {
-  public Verdict verdict() {
-    return Verdict.merge(scores.stream().map(score -> score.outcome().verdict()).toList());
+  Verdict verdict() {
+    return Verdict.merge(scores.stream().map(SearchScore::verdict).toList());
   }
 
-  public long runs() {
+  long runs() {
     return scores.stream().mapToLong(SearchScore::runs).sum();
   }
 
-  public Path page() {
+  Path page() {
     return folder.resolve("hunt.html");
   }
 
-  public void write() {
+  void write() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("verdict", verdict().word());
     json.put("cluster", backend.name());
@@ -52,29 +52,15 @@ public record SearchFiles(
     json.put("versions", Versions.all());
     json.put("entries", scores.stream().map(SearchScore::json).toList());
     ResultFiles.writeJson(folder.resolve("hunt.json"), json);
-    String where = SearchMethod.on(backend).setup().where();
-    List<HuntTable.Row> rows = scores.stream().map(SearchScore::row).toList();
-    HuntTable table =
-        new HuntTable(
-            verdict(),
-            began.toString(),
-            where,
-            seed,
-            bases,
-            millis,
-            runs(),
-            command,
-            rows,
-            Versions.all());
-    OutputException.unlessWritten(folder, () -> HuntPage.write(table, page()));
+    OutputException.unlessWritten(folder, () -> HuntPage.write(this));
   }
 
   /** Writes one case per target; {@code again} gives the command for that target alone. */
-  public void writePart(PartFile part, Function<String, String> again, int exitCode) {
+  void writePart(PartFile part, Function<String, String> again, int exitCode) {
     List<Case> cases = new ArrayList<>();
     for (SearchScore score : scores) {
       String name = score.target().name();
-      Status status = Status.valueOf(score.outcome().verdict().name());
+      Status status = Status.valueOf(score.verdict().name());
       String reason = score.outcome().word() + ", " + score.seeds();
       cases.add(new Case(name, status, reason, again.apply(name), part.link(page())));
     }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** How a backend searches for seeded bugs. */
-public sealed interface SearchMethod {
+sealed interface SearchMethod {
   static SearchMethod on(Backend backend) {
     return switch (BugHosting.of(backend)) {
       case SIMULATOR -> new InMemory();

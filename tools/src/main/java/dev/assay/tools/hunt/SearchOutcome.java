@@ -7,7 +7,7 @@ import static dev.assay.checker.verdict.Verdict.VALID;
 import dev.assay.checker.verdict.Verdict;
 
 /** The result of the search for a target, from one base seed or from all. */
-public enum SearchOutcome {
+enum SearchOutcome {
   CAUGHT("caught", VALID), // a run was invalid, in a declared class; without the bug it is not
   EQUIVALENT("not visible", VALID), // as declared, no run was invalid
   CLEAN("clean", VALID), // no run was invalid
@@ -29,12 +29,12 @@ public enum SearchOutcome {
     this.verdict = verdict;
   }
 
-  public String word() {
+  String word() {
     return word;
   }
 
   /** Valid if the result is the expected one; unknown if the search was inconclusive. */
-  public Verdict verdict() {
+  Verdict verdict() {
     return verdict;
   }
 }

@@ -11,6 +11,7 @@ import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.tools.detection.Attempts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,21 +21,20 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Searches for many targets from several base seeds, in the simulator or on real nodes. Each search
- * gets one worker before any gets a second, the longest first. {@code trial} executes one run and
- * is called on many threads.
+ * Searches for many targets from several base seeds, in the simulator or on real nodes. {@code
+ * trial} executes one run and is called on many threads.
  */
-public record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> trial) {
+record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> trial) {
 
   /** Real runs write to {@code out}. Simulated ones write no files and ignore invariants. */
-  public static SearchRunner on(Backend backend, Path out, RunListener listener) {
+  static SearchRunner on(Backend backend, Path out, RunListener listener) {
     SearchMethod method = SearchMethod.on(backend);
     return new SearchRunner(
         backend, run -> RunFindings.of(run.spec(), method.execute(run, out, listener)));
   }
 
   /** Derives the base seeds from one seed. */
-  public static List<Long> bases(long seed, int count) {
+  static List<Long> bases(long seed, int count) {
     return LongStream.range(0, count)
         .mapToObj(number -> draw(new Seed(seed).fork("bases"), number))
         .toList();
@@ -48,35 +48,27 @@ public record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings
    * Returns the scores in target order. A broken run ends only its own search. {@code progress}
    * receives each search once it is decided.
    */
-  public List<SearchScore> run(
+  List<SearchScore> run(
       List<SearchTarget> targets, List<Long> bases, Trials trials, Consumer<BugSearch> progress)
       throws IOException, InterruptedException {
+    SearchMethod method = SearchMethod.on(backend);
     List<SearchScore> scores = new ArrayList<>();
     for (SearchTarget target : targets) {
-      int seeds = SearchMethod.on(backend).budget(target);
+      int seeds = method.budget(target);
       String lacking = lacking(target);
-      var searches = bases.stream().map(base -> new BugSearch(target, base, seeds, lacking));
+      var searches =
+          bases.stream()
+              .map(base ->
+                  new BugSearch(
+                      target, base, seeds, lacking, index -> attempt(target, base, index)));
       scores.add(new SearchScore(target, searches.toList()));
     }
-    List<BugSearch> order =
+    List<BugSearch> longestFirst =
         scores.stream()
             .flatMap(score -> score.searches().stream())
-            .sorted(Comparator.comparingInt(search -> -search.seeds()))
+            .sorted(Comparator.comparingInt(search -> -method.budget(search.target())))
             .toList();
-    order.stream().filter(BugSearch::decided).forEach(progress);
-    trials.run(
-        () ->
-            order.stream()
-                .filter(BugSearch::waiting)
-                .min(Comparator.comparingInt(BugSearch::running))
-                .map(search -> search.start(trials.elapsedNanos()))
-                .orElse(null),
-        this::attempt,
-        (attempt, tried) -> {
-          if (attempt.search().finish(attempt.index(), tried, trials.elapsedNanos())) {
-            progress.accept(attempt.search());
-          }
-        });
+    Attempts.run(longestFirst, trials, progress);
     return scores;
   }
 
@@ -91,11 +83,10 @@ public record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings
   }
 
   /** Repeats an invalid run without the bug; if still invalid, it is a false alarm or other bug. */
-  private BugSearch.Tried attempt(BugSearch.Attempt attempt)
+  private BugSearch.Tried attempt(SearchTarget target, long base, int index)
       throws IOException, InterruptedException {
-    SearchTarget target = attempt.search().target();
     SearchMethod method = SearchMethod.on(backend);
-    PlannedRun run = method.run(target, attempt.search().base(), attempt.index());
+    PlannedRun run = method.run(target, base, index);
     RunFindings seen = null;
     long cpu = 0;
     try {

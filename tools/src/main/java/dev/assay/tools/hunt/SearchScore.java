@@ -5,7 +5,6 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.lab.RunFindings;
 import dev.assay.testbed.bugs.BugScenario;
 import dev.assay.testbed.bugs.SearchTarget;
-import dev.assay.tools.hunt.HuntTable.Kind;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A target's searches, in base seed order. JSON fields may be added, never renamed. */
-public record SearchScore(SearchTarget target, List<BugSearch> searches) {
+record SearchScore(SearchTarget target, List<BugSearch> searches) {
   /** The share of the base seeds from which a bug must be caught. */
   private static final double LEAST_RATE = 0.95;
 
@@ -27,8 +26,12 @@ public record SearchScore(SearchTarget target, List<BugSearch> searches) {
         .collect(Collectors.averagingInt(c -> hits.contains(c.outcome()) ? 1 : 0));
   }
 
+  Verdict verdict() {
+    return outcome().verdict();
+  }
+
   /** The worst result, except that a bug need not be caught from every base seed. */
-  public SearchOutcome outcome() {
+  SearchOutcome outcome() {
     List<SearchOutcome> all = searches.stream().map(BugSearch::outcome).sorted().toList();
     if (all.isEmpty()) {
       return SearchOutcome.NOT_DONE;
@@ -47,13 +50,13 @@ public record SearchScore(SearchTarget target, List<BugSearch> searches) {
   }
 
   /** The classes of anomaly that were seen, sorted. */
-  private List<String> seen() {
+  List<String> seen() {
     Stream<RunFindings> caught = searches.stream().flatMap(search -> search.caught().stream());
     return caught.flatMap(run -> run.classes().stream()).distinct().sorted().toList();
   }
 
   /** The number of runs from each base seed, and the anomalies seen. */
-  public String seeds() {
+  String seeds() {
     List<String> runs = searches.stream().map(search -> "" + search.runs().size()).toList();
     return "runs per base seed: "
         + String.join(" ", runs)
@@ -61,7 +64,7 @@ public record SearchScore(SearchTarget target, List<BugSearch> searches) {
   }
 
   /** The declaration and the result as JSON. */
-  public Map<String, Object> json() {
+  Map<String, Object> json() {
     Map<String, Object> entry = target.json();
     List<String> seen = seen();
     entry.put("ending", outcome().word());
@@ -79,7 +82,8 @@ public record SearchScore(SearchTarget target, List<BugSearch> searches) {
     return entry;
   }
 
-  HuntTable.Row row() {
+  /** The declaration, as the page lists it. */
+  Map<String, String> facts() {
     Map<String, String> facts = new LinkedHashMap<>();
     boolean control = target.isControl();
     facts.put(control ? "Possible false alarm" : "Origin", target.about().origin());
@@ -88,13 +92,7 @@ public record SearchScore(SearchTarget target, List<BugSearch> searches) {
     if (!target.declared().isEmpty()) {
       facts.put("Expected anomalies", String.join(", ", target.declared()));
     }
-    Kind kind = control ? Kind.TWIN : target.isEquivalent() ? Kind.EQUIVALENT : Kind.BUG;
-    String about = target.about().change();
-    String why = target.equivalent();
-    Verdict verdict = outcome().verdict();
-    var tries = searches.stream().map(BugSearch::row).toList();
-    return new HuntTable.Row(
-        kind, verdict, target.name(), outcome().word(), about, why, facts, seen(), rate(), tries);
+    return facts;
   }
 
   private void addScenario(Map<String, String> facts) {

@@ -1,6 +1,6 @@
 package dev.assay.tools.mutants;
 
-import dev.assay.lab.Trials;
+import dev.assay.tools.detection.Attempts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the rows that the file {@code results} lacks, or all rows if {@code again} is set.
@@ -18,86 +17,92 @@ import org.jspecify.annotations.Nullable;
 public record MutantBenchmark(
     MeasuredAssay assay, Path results, Path out, int jobs, boolean again) {
 
-  private record Job(Mutant mutant, MutantRow.Key key) {
-    /** A mutant's third seed is needed only if the first two disagree. */
-    boolean breaksTie() {
-      return !mutant.unmodified() && key.seed() == 3;
-    }
-
-    boolean awaits(Job other) {
-      return breaksTie()
-          && key.mode() == other.key.mode()
-          && key.seed() > other.key.seed()
-          && mutant.equals(other.mutant);
-    }
-  }
-
   /** Builds all servers first, so that no build competes with a measurement. */
   public void measure(List<Mutant> mutants, List<MeasurementMode> modes, MutantBuilder builder)
       throws IOException, InterruptedException {
-    Trials trials = builder.trials();
-    List<Job> waiting = plan(mutants, modes);
-    Map<Mutant, Path> descriptions = new HashMap<>();
-    for (Job job : waiting) {
-      if (!descriptions.containsKey(job.mutant) && !trials.over()) {
-        descriptions.put(job.mutant, assay.description(builder.build(job.mutant)));
-      }
-    }
-    List<Job> running = new ArrayList<>();
-    trials.run(
-        () -> next(waiting, running),
-        (Job job) -> {
-          Path description = Objects.requireNonNull(descriptions.get(job.mutant));
-          Path folder = out.resolve(job.key.path()).toAbsolutePath();
-          return assay.measure(job.mutant, job.key, description, folder, trials::cancelled);
-        },
-        (job, result) -> {
-          running.remove(job);
-          String text = result.isPresent() ? record(job, result.get()) : "interrupted";
-          builder.progress().accept(job.key.path() + ": " + text);
-        });
-  }
-
-  private List<Job> plan(List<Mutant> mutants, List<MeasurementMode> modes) {
     MutantResults known = new MutantResults(results);
-    List<Job> plan = new ArrayList<>();
+    Map<Mutant, Path> descriptions = new HashMap<>();
+    List<Rows> all = new ArrayList<>();
     for (MeasurementMode mode : modes) {
       for (Mutant mutant : mutants) {
-        if (!mutant.removed() && (again || !known.score(assay.label(), mutant, mode).decided())) {
-          for (int seed = 1; seed <= mode.seeds(mutant); seed++) {
-            plan.add(new Job(mutant, MutantRow.Key.of(assay.label(), mutant, mode, seed)));
+        boolean wanted = again || !known.score(assay.label(), mutant, mode).decided();
+        if (wanted && !mutant.removed() && !builder.trials().over()) {
+          if (!descriptions.containsKey(mutant)) {
+            descriptions.put(mutant, assay.description(builder.build(mutant)));
           }
+          all.add(
+              new Rows(mutant, mode, Objects.requireNonNull(descriptions.get(mutant)), builder));
         }
       }
     }
-    return plan;
+    Attempts.run(all, builder.trials(), Rows::removeUnneeded);
   }
 
-  private @Nullable Job next(List<Job> waiting, List<Job> running) {
-    MutantResults known = new MutantResults(results);
-    for (Job job : List.copyOf(waiting)) {
-      if (running.stream().anyMatch(job::awaits)) {
-        continue;
+  /** The result is empty after an interruption; {@code stored} if the file already had it. */
+  private record Row(Optional<MutantRow.Result> result, boolean stored) {}
+
+  /** The seeds of one mutant in one mode. A third seed runs only if the first two disagree. */
+  private final class Rows extends Attempts<Row> {
+    private final Mutant mutant;
+    private final MeasurementMode mode;
+    private final Path description;
+    private final MutantBuilder builder;
+
+    Rows(Mutant mutant, MeasurementMode mode, Path description, MutantBuilder builder) {
+      super(mode.seeds(mutant), mutant.unmodified() ? mode.seeds(mutant) : 2);
+      this.mutant = mutant;
+      this.mode = mode;
+      this.description = description;
+      this.builder = builder;
+    }
+
+    private MutantRow.Key key(int index) {
+      return MutantRow.Key.of(assay.label(), mutant, mode, index + 1);
+    }
+
+    @Override
+    protected Row attempt(int index) throws IOException, InterruptedException {
+      MutantRow.Key key = key(index);
+      // Another command may have measured the row meanwhile.
+      var old = new MutantResults(results).get(key.label(), mutant, mode, key.seed());
+      if (!again && old.isPresent() && !old.get().error()) {
+        return new Row(old, true);
       }
-      waiting.remove(job);
-      MutantRow.Key key = job.key;
-      Optional<MutantRow.Result> old = known.get(key.label(), job.mutant, key.mode(), key.seed());
-      if (job.breaksTie() && known.score(key.label(), job.mutant, key.mode(), 2).decided()) {
-        // A third seed from an earlier measurement would be mixed with the new ones.
-        MutantResults.update(results, rows -> rows.remove(key));
-      } else if (again || old.isEmpty() || old.get().error()) {
-        running.add(job);
-        return job;
+      Path folder = out.resolve(key.path()).toAbsolutePath();
+      return new Row(
+          assay.measure(mutant, key, description, folder, builder.trials()::cancelled), false);
+    }
+
+    @Override
+    protected boolean decides(List<Row> rows) {
+      var measured = rows.stream().flatMap(row -> row.result().stream()).toList();
+      return new MutantResults.Score(mutant, mode, measured).decided();
+    }
+
+    @Override
+    protected void finished(int index, Row row) {
+      if (!row.stored()) {
+        MutantRow.Key key = key(index);
+        String text = row.result().isPresent() ? store(key, row.result().get()) : "interrupted";
+        builder.progress().accept(key.path() + ": " + text);
       }
     }
-    return null;
-  }
 
-  /** Stores a row, and returns its summary. */
-  private String record(Job job, MutantRow.Result result) {
-    MutantRow row = new MutantRow(job.key, assay.commit(), jobs, job.mutant.hash(), result);
-    MutantResults.update(results, rows -> rows.put(job.key, row));
-    String checks = result.checks().isEmpty() ? "" : " " + result.checks();
-    return "%s%s, %d s: %s".formatted(result.outcome(), checks, result.seconds(), result.message());
+    /** Returns the row's summary. */
+    private String store(MutantRow.Key key, MutantRow.Result result) {
+      MutantRow row = new MutantRow(key, assay.commit(), jobs, mutant.hash(), result);
+      MutantResults.update(results, rows -> rows.put(key, row));
+      String checks = result.checks().isEmpty() ? "" : " " + result.checks();
+      return "%s%s, %d s: %s"
+          .formatted(result.outcome(), checks, result.seconds(), result.message());
+    }
+
+    /** A third seed from an earlier measurement would be mixed with the new ones. */
+    void removeUnneeded() {
+      for (int index = results().size(); index < mode.seeds(mutant); index++) {
+        MutantRow.Key key = key(index);
+        MutantResults.update(results, rows -> rows.remove(key));
+      }
+    }
   }
 }

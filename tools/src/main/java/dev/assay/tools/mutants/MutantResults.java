@@ -78,11 +78,7 @@ public final class MutantResults {
   }
 
   Score score(String label, Mutant mutant, MeasurementMode mode) {
-    return score(label, mutant, mode, mode.seeds(mutant));
-  }
-
-  Score score(String label, Mutant mutant, MeasurementMode mode, int lastSeed) {
-    Stream<Integer> seeds = IntStream.rangeClosed(1, lastSeed).boxed();
+    Stream<Integer> seeds = IntStream.rangeClosed(1, mode.seeds(mutant)).boxed();
     return new Score(
         mutant, mode, seeds.flatMap(seed -> get(label, mutant, mode, seed).stream()).toList());
   }

@@ -1,5 +1,6 @@
 package dev.assay.tools.mutants;
 
+import dev.assay.tools.detection.MarkdownTable;
 import dev.assay.tools.mutants.MutantResults.Score;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

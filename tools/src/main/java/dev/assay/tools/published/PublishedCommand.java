@@ -69,8 +69,7 @@ public final class PublishedCommand extends Subcommand.WithJson {
     } finally {
       // Print the finished rows even if the command ends early.
       if (!json && !results.isEmpty()) {
-        System.out.println(PublishedTable.head());
-        results.forEach(result -> System.out.println(PublishedTable.row(result)));
+        System.out.println(PublishedTable.text(results));
       }
     }
     List<Verdict> verdicts = results.stream().map(Reproduction::verdict).toList();

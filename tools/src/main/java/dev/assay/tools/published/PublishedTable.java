@@ -1,6 +1,9 @@
 package dev.assay.tools.published;
 
+import static dev.assay.tools.detection.MarkdownTable.column;
+
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.tools.detection.MarkdownTable;
 import dev.assay.tools.published.Reproduction.Outcome;
 import dev.assay.tools.published.Reproduction.Run;
 import java.util.LinkedHashMap;
@@ -9,25 +12,19 @@ import java.util.Map;
 
 /** Formats the output of {@code bugs published} as a Markdown table or as JSON. */
 final class PublishedTable {
-  private static final String ROW = "| %-18s | %-18s | %-8s | %-20s | %-8s | %-20s |";
-
   private PublishedTable() {}
 
-  static String head() {
-    return ROW.formatted("bug", "violates", "affected", "reproduced in", "fixed in", "fix valid in")
-        + "\n"
-        + ROW.formatted("", "", "", "", "", "").replace(' ', '-');
-  }
-
-  static String row(Reproduction result) {
-    PublishedBug bug = result.bug();
-    return ROW.formatted(
-        bug.name(),
-        bug.field("breaks"),
-        bug.affected(),
-        cell(result.onAffected(), Outcome.SHOWN),
-        bug.fixed(),
-        cell(result.onFixed(), Outcome.VALID));
+  static String text(List<Reproduction> all) {
+    return MarkdownTable.of(
+            List.of(
+                column("bug", all.stream().map(it -> it.bug().name())),
+                column("violates", all.stream().map(it -> it.bug().field("breaks"))),
+                column("affected", all.stream().map(it -> it.bug().affected())),
+                column(
+                    "reproduced in", all.stream().map(it -> cell(it.onAffected(), Outcome.SHOWN))),
+                column("fixed in", all.stream().map(it -> it.bug().fixed())),
+                column("fix valid in", all.stream().map(it -> cell(it.onFixed(), Outcome.VALID)))))
+        .strip();
   }
 
   private static String cell(List<Run> runs, Outcome wanted) {

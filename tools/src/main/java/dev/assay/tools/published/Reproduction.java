@@ -2,9 +2,9 @@ package dev.assay.tools.published;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.Trials;
+import dev.assay.tools.detection.Attempts;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -53,13 +53,21 @@ public record Reproduction(PublishedBug bug, List<Run> onAffected, List<Run> onF
   private static List<Run> until(
       Predicate<List<Run>> enough, String release, Duration budget, Trial trial)
       throws IOException, InterruptedException {
-    List<Run> runs = new ArrayList<>();
-    new Trials(1, budget, () -> millis(runs) * 1_000_000)
-        .run(
-            () -> enough.test(runs) ? null : runs.size() + 1L,
-            (Long seed) -> trial.run(release, seed),
-            (_, run) -> runs.add(run));
-    return runs;
+    Attempts<Run> runs =
+        new Attempts<>(Integer.MAX_VALUE, 1) {
+          @Override
+          protected Run attempt(int index) throws IOException, InterruptedException {
+            return trial.run(release, index + 1L);
+          }
+
+          @Override
+          protected boolean decides(List<Run> results) {
+            return enough.test(results);
+          }
+        };
+    Trials trials = new Trials(1, budget, () -> millis(runs.results()) * 1_000_000);
+    Attempts.run(List.of(runs), trials, _ -> {});
+    return runs.results();
   }
 
   public static long count(List<Run> runs, Outcome outcome) {

@@ -1,6 +1,7 @@
 package dev.assay.tools.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
@@ -69,7 +70,7 @@ class RealNodeBugSearchTest {
 
   @Test
   void aSearchThatCannotStartIsUnavailableWithAReason() {
-    BugSearch search = new BugSearch(TARGET, 5, 1, "it needs libfuse");
+    BugSearch search = new BugSearch(TARGET, 5, 1, "it needs libfuse", _ -> fail("a seed ran"));
     assertThat(search.outcome()).isEqualTo(SearchOutcome.UNAVAILABLE);
     assertThat(search.text()).isEqualTo("not available here: it needs libfuse");
   }

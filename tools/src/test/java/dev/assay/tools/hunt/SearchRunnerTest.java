@@ -9,6 +9,7 @@ import dev.assay.lab.Trials;
 import dev.assay.testbed.SimulatorBackend;
 import dev.assay.testbed.bugs.BugScenario;
 import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.tools.detection.Attempts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,7 +122,7 @@ class SearchRunnerTest {
   }
 
   @Test
-  void aBugMayEscapeFromOneBaseSeedInTwentyAndNotFromTwo() {
+  void aBugMayEscapeFromOneBaseSeedInTwentyAndNotFromTwo() throws Exception {
     assertThat(new SearchScore(BUG, searches(19, 1)).outcome()).isEqualTo(SearchOutcome.CAUGHT);
     assertThat(new SearchScore(BUG, searches(19, 1)).rate()).isEqualTo(0.95);
     assertThat(new SearchScore(BUG, searches(18, 2)).outcome()).isEqualTo(SearchOutcome.MISSED);
@@ -154,16 +155,15 @@ class SearchRunnerTest {
     return scores.getFirst().searches();
   }
 
-  private static List<BugSearch> searches(int caught, int missed) {
+  private static List<BugSearch> searches(int caught, int missed) throws Exception {
     List<BugSearch> all = new ArrayList<>();
     RunFindings seen = findings(BUG.spec(1), "durable: lost");
     RunFindings clean = findings(BUG.spec(1), "");
     for (int i = 0; i < caught + missed; i++) {
-      BugSearch search = new BugSearch(BUG, i, 1, "");
       BugSearch.Tried tried = new BugSearch.Tried(i < caught ? seen : clean, clean, "", 1);
-      assertThat(search.finish(search.start(0).index(), tried, 1)).isTrue();
-      all.add(search);
+      all.add(new BugSearch(BUG, i, 1, "", _ -> tried));
     }
+    Attempts.run(all, new Trials(1, Trials.UNLIMITED), _ -> {});
     return all;
   }
 

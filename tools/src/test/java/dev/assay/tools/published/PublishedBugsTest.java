@@ -142,7 +142,7 @@ final class PublishedBugsTest {
   void theFixedReleaseGetsTheNumberOfAttemptsThatTheBugNeeded() throws Exception {
     Reproduction result = tried(Outcome.VALID, Outcome.SHOWN, Outcome.VALID, Outcome.VALID);
     assertThat(result.verdict()).isEqualTo(Verdict.VALID);
-    assertThat(PublishedTable.row(result))
+    assertThat(PublishedTable.text(List.of(result)))
         .containsSubsequence("3.9.3", "1 of 2 runs, 120 s", "3.9.4", "2 of 2 runs, 120 s");
     assertThat(PublishedTable.json(result)).containsEntry("reproduced", true);
   }
@@ -158,7 +158,7 @@ final class PublishedBugsTest {
   void aBugUndecidedWithinTheBudgetIsUnknown() throws Exception {
     Reproduction missed = tried(Outcome.VALID, Outcome.OTHER, Outcome.VALID);
     assertThat(missed.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(PublishedTable.row(missed)).contains("0 of 3 runs", "not run");
+    assertThat(PublishedTable.text(List.of(missed))).contains("0 of 3 runs", "not run");
     assertThat(tried(Outcome.SHOWN, Outcome.UNKNOWN, Outcome.UNKNOWN, Outcome.UNKNOWN).verdict())
         .isEqualTo(Verdict.UNKNOWN);
   }

@@ -1,15 +1,15 @@
-package dev.assay.tools.mutants;
+package dev.assay.tools.detection;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Formats columns of equal length as a table. */
-final class MarkdownTable {
+public final class MarkdownTable {
   private MarkdownTable() {}
 
   /** The title, a rule and the cells, padded to one width. */
-  static List<String> column(String title, Stream<String> cells) {
+  public static List<String> column(String title, Stream<String> cells) {
     List<String> all = new ArrayList<>(Stream.concat(Stream.of(title), cells).toList());
     int width = all.stream().mapToInt(String::length).max().orElseThrow();
     all.add(1, "-".repeat(width));
@@ -17,7 +17,7 @@ final class MarkdownTable {
   }
 
   /** Ends with an empty line. */
-  static String of(List<List<String>> columns) {
+  public static String of(List<List<String>> columns) {
     StringBuilder text = new StringBuilder();
     for (int line = 0; line < columns.getFirst().size(); line++) {
       for (List<String> column : columns) {
