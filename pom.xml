@@ -56,10 +56,13 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <templates.phase>generate-sources</templates.phase>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jackson.version>3.3.1</jackson.version>
+    <!-- 3.3.0 cannot be resolved: its parent pom is missing from Maven Central. -->
+    <jte.version>3.2.5</jte.version>
     <netty.version>4.2.22.Final</netty.version>
     <!-- Also the server under test. The bug reports, waivers and benchmarks are about this release. -->
     <zookeeper.version>3.9.5</zookeeper.version>
@@ -315,6 +318,11 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>2.0.5</version>
+      </dependency>
+      <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${jte.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -682,6 +690,58 @@
         </plugins>
       </build>
     </profile>
+    <!-- Compiles a module's templates. jte reads one folder, so tools links to the report's parts. -->
+    <profile>
+      <id>templates</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/jte</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>gg.jte</groupId>
+            <artifactId>jte-maven-plugin</artifactId>
+            <version>${jte.version}</version>
+            <executions>
+              <execution>
+                <phase>${templates.phase}</phase>
+                <goals>
+                  <goal>generate</goal>
+                </goals>
+                <configuration>
+                  <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+                  <contentType>Html</contentType>
+                  <packageName>${assay.module}</packageName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- jte always rewrites its sources. With the newest template's time, only a change recompiles. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>template-times</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>-c</argument>
+                    <argument>touch -r "$(ls -t $(find -L src/main/jte -name '*.jte') | head -n 1)" $(find target/generated-sources/jte -name '*.java')</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Runs only the mutation tests. harness/checker fails if they did not run. -->
     <profile>
       <id>mutants</id>
@@ -696,6 +756,7 @@
       <id>built</id>
       <properties>
         <mdep.skip>true</mdep.skip>
+        <templates.phase>none</templates.phase>
         <!-- Other modules keep the cores busy, and each JVM would compile the same code. -->
         <long.test.forks>1</long.test.forks>
       </properties>
@@ -806,7 +867,7 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF -XepExcludedPaths:.*/target/generated-sources/.*</arg>
                 <arg>-proc:none</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

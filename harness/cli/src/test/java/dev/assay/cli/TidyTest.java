@@ -86,7 +86,7 @@ final class TidyTest {
   @Test
   void filesAreShort() {
     List<String> findings = new ArrayList<>();
-    for (Path file : tree.ending(".java", ".js", ".css", ".html")) {
+    for (Path file : tree.ending(".java", ".js", ".css", ".html", ".jte")) {
       int length = tree.lines(file).size();
       if (length > FILE_LINES) {
         findings.add("%s has %d lines".formatted(file, length));
@@ -109,7 +109,7 @@ final class TidyTest {
   void linesAreNarrow() {
     assertThat(
             lines(
-                tree.ending(".java"),
+                tree.ending(".java", ".jte"),
                 line ->
                     line.codePointCount(0, line.length()) > COLUMNS
                         && !line.startsWith("import ")
@@ -225,7 +225,7 @@ final class TidyTest {
   /** All that people write by hand. */
   private List<Path> written() {
     return Stream.concat(
-            tree.ending(".java", ".js", ".css", ".html", ".md", ".xml", ".sh").stream(),
+            tree.ending(".java", ".js", ".css", ".html", ".jte", ".md", ".xml", ".sh").stream(),
             Stream.of(Path.of("assay"), Path.of(".ci/run")))
         .toList();
   }

@@ -15,7 +15,7 @@ import dev.assay.report.page.Page;
 import dev.assay.report.page.PageData;
 import dev.assay.report.page.PageModel;
 import dev.assay.report.page.Section;
-import dev.assay.report.text.Html;
+import dev.assay.report.text.Templates;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,36 +141,15 @@ public final class ReportWriter {
   }
 
   private static String body(ReportInput input, List<Section> sections, Map<String, String> above) {
-    Html html = new Html();
-    header(html, input, sections, above);
-    html.open("main");
-    for (Section section : sections) {
-      html.open("section", "id", section.id());
-      if (!section.title().isEmpty()) {
-        html.leaf("h2", section.title());
-      }
-      section.content().accept(html);
-      html.close();
-    }
-    html.close();
-    return html.finished();
-  }
-
-  /** Writes the masthead: the report's subject and links to its sections. */
-  private static void header(
-      Html html, ReportInput input, List<Section> sections, Map<String, String> above) {
     RunSpec spec = input.spec();
     String nodes = spec.nodes() > 0 ? ", " + Wording.count(spec.nodes(), "node") : "";
-    html.masthead(
+    String subject =
         input.recorded()
             ? spec.system() + ", checked as " + spec.workload()
-            : spec.workload() + " on " + input.system().name() + nodes,
-        above);
-    for (Section section : sections) {
-      if (!section.title().isEmpty()) {
-        html.leaf("a", section.title(), "href", "#" + section.id());
-      }
-    }
-    html.close(2);
+            : spec.workload() + " on " + input.system().name() + nodes;
+    return Templates.REPORT.render("report.jte", new Body(subject, above, sections));
   }
+
+  /** {@code above} has the links to the pages that list the run, by their titles. */
+  record Body(String subject, Map<String, String> above, List<Section> sections) {}
 }

@@ -6,9 +6,10 @@
  * so a report can be regenerated at any time.
  *
  * <p>Data flows from {@code history}, {@code lease} and {@code logs} through {@code page}
- * (sections) and {@code drawing} (diagrams) to {@code text}, which writes the HTML. The page is
- * readable without its script, which draws from {@code page.PageData} and {@code
- * page.OperationPack} (resources {@code css/*.css} and {@code js/*.js}).
+ * (sections) and {@code drawing} (diagrams) to the templates in {@code src/main/jte}, which have
+ * all the HTML. A template is in the package of its model; {@code parts} has those that several
+ * pages use. The page is readable without its script, which draws from {@code page.PageData} and
+ * {@code page.OperationPack} (resources {@code css/*.css} and {@code js/*.js}).
  *
  * <p>The timeline has a <em>row</em> for each client slot; a process renumbered after an
  * indeterminate operation stays in its row. A fault is <em>asked</em> for by the nemesis,

@@ -62,7 +62,7 @@ final class HoldsReportTest {
         .contains("|client 1|3.000 s|5.000 s|holds (no confirmation), until the run ends|")
         .contains("|client 0|1.500 s|5.000 s|client-clock-jump|")
         .contains("|servers|2.500 s|2.600 s|kill of n2|")
-        .contains("A lease lasts 2.0 s.", "sees neither the client&#39;s own renewals");
+        .contains("A lease lasts 2.0 s.", "sees neither the client's own renewals");
   }
 
   @Test

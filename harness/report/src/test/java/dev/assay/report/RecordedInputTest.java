@@ -24,7 +24,7 @@ final class RecordedInputTest {
     String page = page("list-append", RecordedHistories.WRITE_SKEW);
     assertThat(page)
         .contains(
-            "recorded.edn, checked as list-append", "transactions each missed another&#39;s write")
+            "recorded.edn, checked as list-append", "transactions each missed another's write")
         .contains("class=\"config\"", "T1 of process 0 from line 1 to 3", ">rw on ")
         .contains("not recorded; the lines of the history are shown 1 ms apart")
         .contains("a contradiction.</li></ol>")

@@ -73,6 +73,29 @@ final class StatementsTest {
         .containsSubsequence("</ol>", "Later, also lost", "Any remark.");
   }
 
+  private static Map<String, Object> applied(long position) {
+    return Map.of("leads", false, "values", Map.of("applied", position));
+  }
+
+  @Test
+  void thePageChartsTheNodesPositionsAndListsTheGapsInTheEmulation() throws IOException {
+    List<Entry> history =
+        new Lines()
+            .event(100, N1, "state", applied(1))
+            .event(200, N2, "state", applied(1))
+            .event(300, N1, "state", applied(7))
+            .event(400, N2, "gap", Map.of("detail", "read <hidden>"))
+            .history();
+
+    assertThat(page(history))
+        .containsSubsequence("id=\"gaps\"", "<td>n2</td><td>read &lt;hidden&gt;</td><td>no</td>")
+        .containsSubsequence(
+            "<path class=\"position line0\" d=\"M",
+            "<path class=\"position line1\"",
+            "n1, last at 7",
+            "n2, last at 1");
+  }
+
   private static Map<String, Object> crash(String kind) {
     return Map.of("kind", kind, "text", "on all nodes, a " + kind, "first", List.of("n1"));
   }

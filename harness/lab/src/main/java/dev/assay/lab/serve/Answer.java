@@ -2,7 +2,7 @@ package dev.assay.lab.serve;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import dev.assay.report.text.Html;
+import dev.assay.report.results.FolderPage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +12,8 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,16 +78,14 @@ record Answer(int status, String type, boolean connects, String location, long l
 
   /** A folder's entries as links. */
   static Answer listing(Path folder, String path) throws IOException {
-    Html html = new Html().open("html", "lang", "en").single("meta", "charset", "utf-8");
-    html.single("meta", "name", "color-scheme", "content", "light dark").leaf("title", path);
-    html.leaf("h1", path).open("ul").open("li").leaf("a", "..", "href", "../").close();
+    SequencedMap<String, String> links = new LinkedHashMap<>();
     try (Stream<Path> all = Files.list(folder)) {
       for (Path child : all.sorted().limit(MOST_LISTED).toList()) {
         String name = child.getFileName() + (Files.isDirectory(child) ? "/" : "");
-        html.open("li").leaf("a", name, "href", "." + encoded("/" + name)).close();
+        links.put(name, "." + encoded("/" + name));
       }
     }
-    return page("<!DOCTYPE html>" + html.close(2).finished() + "\n", false);
+    return page(new FolderPage(path, links).text(), false);
   }
 
   private static String encoded(String absolute) {

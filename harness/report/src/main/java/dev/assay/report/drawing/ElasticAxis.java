@@ -1,7 +1,6 @@
 package dev.assay.report.drawing;
 
 import dev.assay.report.history.Interval;
-import dev.assay.report.text.Html;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,9 +48,5 @@ final class ElasticAxis {
   String variables(Interval time) {
     return "--from:%s%%;--to:%s%%"
         .formatted(Svg.number(at(time.from())), Svg.number(at(time.to())));
-  }
-
-  void bar(Html html, String style, Interval time) {
-    html.leaf("i", "", "class", "swatch " + style, "style", variables(time));
   }
 }

@@ -4,7 +4,6 @@ import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.FailureGraph.Edge;
 import dev.assay.checker.verdict.FailureGraph.Node;
 import dev.assay.report.drawing.GraphDiagram.GraphLayout.Box;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,38 +25,47 @@ public final class GraphDiagram {
     this.layout = new GraphLayout(graph);
   }
 
-  public void write(Html html) {
-    int space = graph.nodes().size() == 2 ? BEND : 0;
-    Svg.openFigure(html, layout.width(), layout.height() + space, graph.title());
-    graph.edges().forEach(edge -> bent(html, edge));
-    layout.boxes.forEach(box -> box(html, box));
-    html.close(2);
-    html.leaf("figcaption", explanation());
-    html.close();
+  record Arrow(String title, List<Shape> shapes) {}
+
+  String title() {
+    return graph.title();
   }
 
-  private String explanation() {
+  int width() {
+    return layout.width();
+  }
+
+  int height() {
+    return layout.height() + (graph.nodes().size() == 2 ? BEND : 0);
+  }
+
+  List<Arrow> arrows() {
+    return graph.edges().stream().map(this::bent).toList();
+  }
+
+  List<Box> boxes() {
+    return layout.boxes;
+  }
+
+  String explanation() {
     return Wording.shortened(graph.title(), 200)
         + ". Each arrow points from a transaction A to a transaction B that must follow A. ww: B"
         + " overwrote a value that A wrote. wr: B read a value that A wrote. rw: B overwrote a"
         + " value that A read.";
   }
 
-  private static void box(Html html, Box box) {
-    html.open("g", "class", "config");
-    html.open("rect", "x", Svg.number(box.left()), "y", Svg.number(box.top()))
-        .with("width", Svg.number(box.width()), "height", Svg.number(box.height()), "rx", "4")
-        .close();
+  static List<Shape> texts(Box box) {
+    List<Shape> texts = new ArrayList<>();
     double y = box.y() - (box.lines().size() - 1) * GraphLayout.LINE / 2.0 + 4;
     for (String line : box.lines()) {
-      Svg.text(html, "line", line, box.left() + 10, y);
+      texts.add(new Shape.Text("line", line, box.left() + 10, y, null));
       y += GraphLayout.LINE;
     }
-    html.close();
+    return texts;
   }
 
-  /** Draws an arrow of a ring; two between the same nodes bend to different sides. */
-  private void bent(Html html, Edge edge) {
+  /** An arrow of a ring; two between the same nodes bend to different sides. */
+  private Arrow bent(Edge edge) {
     Box from = layout.boxes.get(edge.from());
     Box to = layout.boxes.get(edge.to());
     double length = Math.max(1, Math.hypot(to.x() - from.x(), to.y() - from.y()));
@@ -70,17 +78,17 @@ public final class GraphDiagram {
         Svg.path(
             "M%.1f %.1f Q%.1f %.1f %.1f %.1f",
             start[0], start[1], middleX, middleY, end[0], end[1]);
-    arrow(html, edge, path, Svg.head(middleX, middleY, end[0], end[1], HEAD));
+    Shape head = new Shape.Path(null, Svg.head(middleX, middleY, end[0], end[1], HEAD));
     double x = (start[0] + end[0]) / 4 + middleX / 2;
     double y = (start[1] + end[1]) / 4 + middleY / 2;
     // To the right of an arrow that goes up or down; else above it, or below one that bends down.
-    if (from.x() == to.x()) {
-      Svg.label(html, layout.label(edge), x + LABEL, y + 4, "start");
-    } else {
-      boolean below = (to.x() - from.x()) * bend > 0;
-      Svg.label(html, layout.label(edge), x, below ? y + 8 + LABEL : y - 6, "middle");
-    }
-    html.close();
+    boolean below = (to.x() - from.x()) * bend > 0;
+    Shape label =
+        from.x() == to.x()
+            ? new Shape.Text("label", layout.label(edge), x + LABEL, y + 4, "start")
+            : new Shape.Text(
+                "label", layout.label(edge), x, below ? y + 8 + LABEL : y - 6, "middle");
+    return new Arrow(edge.label(), List.of(new Shape.Path("way", path), head, label));
   }
 
   private double bend(Edge edge) {
@@ -104,14 +112,6 @@ public final class GraphDiagram {
             dy == 0 ? Double.MAX_VALUE : box.height() / 2 / Math.abs(dy));
     double within = Math.min(1, part);
     return new double[] {box.x() + dx * within, box.y() + dy * within};
-  }
-
-  /** Draws an arrow and leaves its group open for the label. */
-  private static void arrow(Html html, Edge edge, String path, String head) {
-    html.open("g", "class", "step");
-    html.leaf("title", edge.label());
-    html.leaf("path", "", "class", "way", "d", path);
-    html.leaf("path", "", "d", head);
   }
 
   /** Lays out the transactions in a ring. */

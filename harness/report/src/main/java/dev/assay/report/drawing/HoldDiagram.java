@@ -7,9 +7,9 @@ import dev.assay.report.lease.HoldView.Fault;
 import dev.assay.report.lease.HoldView.Held;
 import dev.assay.report.lease.HoldView.Row;
 import dev.assay.report.lease.HoldView.Source;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * rounded to columns, so the size does not depend on the length of the history.
  */
 public record HoldDiagram(HoldView view) {
-  private static final int COLUMNS = 1000;
+  static final int COLUMNS = 1000;
 
   /** The style sheet leaves this margin for the names of the rows. */
   private static final int LEFT = 84;
@@ -36,38 +36,43 @@ public record HoldDiagram(HoldView view) {
 
   private static final int LEAST_DISTANCE = 6;
 
-  /** Opens a figure and draws in it; the caller adds a caption and closes it. */
-  public void open(Html html) {
-    int bottom = TOP + view.rows().stream().mapToInt(HoldDiagram::height).sum();
-    html.open("figure", "class", "diagram holds");
-    html.open("svg", "height", "" + (bottom + AXIS), "role", "img")
-        .with("aria-label", view.violation().caption() + " The table below has the details.");
-    // Shapes stretch with the page, and texts do not.
-    html.open("svg", "viewBox", "0 0 " + COLUMNS + " " + (bottom + AXIS))
-        .with("preserveAspectRatio", "none");
-    ticks().forEach(it -> Svg.line(html, "guide", column(it), TOP, column(it), bottom + 4));
-    Interval marked = view.violation().time();
-    boxes(html, "violation", Stream.of(marked), TOP - 5, bottom);
-    eachRow((row, top) -> shapes(html, row, top));
-    html.close();
-    label(html, "known broken", view.violation().label(), marked, TOP - 10);
-    eachRow((row, top) -> texts(html, row, top));
+  int height() {
+    return bottom() + AXIS;
+  }
+
+  private int bottom() {
+    return TOP + view.rows().stream().mapToInt(HoldDiagram::rowHeight).sum();
+  }
+
+  /** Their horizontal unit is the column. */
+  List<Shape> shapes() {
+    List<Shape> out = new ArrayList<>();
+    ticks().forEach(it -> out.add(new Shape.Guide(column(it), TOP, column(it), bottom() + 4)));
+    out.add(boxes("violation", Stream.of(view.violation().time()), TOP - 5, bottom()));
+    eachRow((row, top) -> addShapes(out, row, top));
+    return out;
+  }
+
+  List<Shape> texts() {
+    List<Shape> out = new ArrayList<>();
+    out.add(label("known broken", view.violation().label(), view.violation().time(), TOP - 10));
+    eachRow((row, top) -> addTexts(out, row, top));
     for (long tick : ticks()) {
       String seconds = BigDecimal.valueOf(tick, 9).stripTrailingZeros().toPlainString();
-      text(html, "moment", seconds + " s", column(tick), bottom + 17, "middle");
+      out.add(text("moment", seconds + " s", column(tick), bottom() + 17, "middle"));
     }
-    html.close();
+    return out;
   }
 
   private void eachRow(ObjIntConsumer<Row> draw) {
     int top = TOP;
     for (Row row : view.rows()) {
       draw.accept(row, top);
-      top += height(row);
+      top += rowHeight(row);
     }
   }
 
-  private static int height(Row row) {
+  private static int rowHeight(Row row) {
     return barsHeight(row) + FAULT_LANE * row.faults().size();
   }
 
@@ -75,32 +80,33 @@ public record HoldDiagram(HoldView view) {
     return row.waits().isEmpty() && row.holds().isEmpty() && !row.faults().isEmpty() ? 4 : ROW;
   }
 
-  private void shapes(Html html, Row row, int top) {
-    Svg.line(html, "guide", 0, top + height(row), COLUMNS, top + height(row));
-    boxes(html, "wait", row.waits().stream(), top + 12, top + 16);
-    boxes(html, "unconfirmed", row.holds().stream().map(Held::time), top + 7, top + 21);
-    boxes(html, "held", row.holds().stream().map(this::confirmed), top + 7, top + 21);
+  private void addShapes(List<Shape> out, Row row, int top) {
+    out.add(new Shape.Guide(0, top + rowHeight(row), COLUMNS, top + rowHeight(row)));
+    out.add(boxes("wait", row.waits().stream(), top + 12, top + 16));
+    out.add(boxes("unconfirmed", row.holds().stream().map(Held::time), top + 7, top + 21));
+    out.add(boxes("held", row.holds().stream().map(this::confirmed), top + 7, top + 21));
     Stream<Interval> wide =
         row.holds().stream()
             .map(Held::time)
             .filter(it -> column(it.to()) - column(it.from()) > LEAST_DISTANCE);
     // A gap separates a hold from the client's next one.
-    marks(html, "gap", wide.map(Interval::to).filter(it -> it < view.window().to()), top + 7, 14);
+    out.add(
+        marks("gap", wide.map(Interval::to).filter(it -> it < view.window().to()), top + 7, 14));
     Stream<Long> confirmations = row.holds().stream().flatMap(it -> it.confirmations().stream());
-    marks(html, "confirmation", confirmations, top + 3, 8);
+    out.add(marks("confirmation", confirmations, top + 3, 8));
     int lane = top + barsHeight(row);
     for (Fault fault : row.faults()) {
-      boxes(html, "fault", Stream.of(fault.time()), lane + 14, lane + 18);
+      out.add(boxes("fault", Stream.of(fault.time()), lane + 14, lane + 18));
       lane += FAULT_LANE;
     }
   }
 
-  private void marks(Html html, String style, Stream<Long> times, int top, int height) {
+  private Shape marks(String style, Stream<Long> times, int top, int height) {
     StringBuilder marks = new StringBuilder();
     for (int x : columns(times)) {
       marks.append(Svg.path("M%d %dv%d", x, top, height));
     }
-    path(html, style, marks);
+    return new Shape.Path(style, marks.toString());
   }
 
   /** A leader's repeated answers are not recorded unless it has a rival. */
@@ -110,21 +116,21 @@ public record HoldDiagram(HoldView view) {
         : new Interval(hold.time().from(), hold.confirmedNanos());
   }
 
-  private void texts(Html html, Row row, int top) {
-    Svg.text(html, "who", Wording.cut(row.name(), 12), -LEFT, top + 18);
-    endings(html, row, Ending.LOST, "✕", top);
-    endings(html, row, Ending.ENDED, "■", top);
+  private void addTexts(List<Shape> out, Row row, int top) {
+    out.add(new Shape.Text("who", Wording.cut(row.name(), 12), -LEFT, top + 18, null));
+    endings(out, row, Ending.LOST, "✕", top);
+    endings(out, row, Ending.ENDED, "■", top);
     int lane = top + barsHeight(row);
     for (Fault fault : row.faults()) {
-      label(html, "known", Wording.cut(fault.label(), 34), fault.time(), lane + 10);
+      out.add(label("known", Wording.cut(fault.label(), 34), fault.time(), lane + 10));
       lane += FAULT_LANE;
     }
   }
 
-  private void endings(Html html, Row row, Ending ending, String sign, int top) {
+  private void endings(List<Shape> out, Row row, Ending ending, String sign, int top) {
     Stream<Held> ended = row.holds().stream().filter(it -> it.ending() == ending);
     for (int x : columns(ended.map(it -> it.time().to()))) {
-      text(html, "ending", sign, x, top + 19, "middle");
+      out.add(text("ending", sign, x, top + 19, "middle"));
     }
   }
 
@@ -140,7 +146,7 @@ public record HoldDiagram(HoldView view) {
   }
 
   /** One path for all spans; those that touch are joined. */
-  private void boxes(Html html, String style, Stream<Interval> spans, int top, int bottom) {
+  private Shape boxes(String style, Stream<Interval> spans, int top, int bottom) {
     BitSet covered = new BitSet();
     spans
         .filter(span -> span.to() >= view.window().from())
@@ -155,31 +161,23 @@ public record HoldDiagram(HoldView view) {
       boxes.append(Svg.path("M%d %dH%dV%dH%dZ", from, top, to, bottom, from));
       from = covered.nextSetBit(to);
     }
-    path(html, style, boxes);
+    return new Shape.Path(style, boxes.toString());
   }
 
-  private static void path(Html html, String style, CharSequence data) {
-    if (!data.isEmpty()) {
-      html.leaf("path", "", "class", style, "d", data.toString());
-    }
-  }
-
-  /** Writes at a span, towards the middle of the figure, so that the text fits a narrow page. */
-  private void label(Html html, String style, String text, Interval span, int y) {
+  /** A text at a span, towards the middle of the figure, so that the text fits a narrow page. */
+  private Shape label(String style, String text, Interval span, int y) {
     int from = column(span.from());
     int to = column(span.to());
     if (from < COLUMNS / 3) {
-      text(html, style, text, from, y, "start");
-    } else if (to > COLUMNS * 2 / 3) {
-      text(html, style, text, to, y, "end");
-    } else {
-      text(html, style, text, (from + to) / 2, y, "middle");
+      return text(style, text, from, y, "start");
     }
+    return to > COLUMNS * 2 / 3
+        ? text(style, text, to, y, "end")
+        : text(style, text, (from + to) / 2, y, "middle");
   }
 
-  private static void text(Html html, String style, String text, int column, int y, String anchor) {
-    String x = Svg.number(100.0 * column / COLUMNS) + "%";
-    html.leaf("text", text, "class", style, "x", x, "y", "" + y, "text-anchor", anchor);
+  private static Shape text(String style, String text, int column, int y, String anchor) {
+    return new Shape.Text(style, text, Svg.number(100.0 * column / COLUMNS) + "%", "" + y, anchor);
   }
 
   /** The multiples of a round step within the window. */

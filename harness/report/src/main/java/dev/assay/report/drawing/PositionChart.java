@@ -3,9 +3,10 @@ package dev.assay.report.drawing;
 import dev.assay.checker.invariant.Positions;
 import dev.assay.checker.invariant.Positions.Sample;
 import dev.assay.report.history.Interval;
-import dev.assay.report.text.Html;
+import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Wording;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -26,56 +27,59 @@ public final class PositionChart {
   /** The style sheet has this many. */
   private static final int STYLES = 5;
 
-  private final Positions positions;
+  final Positions positions;
+  private final List<Interval> faults;
   private final long endNanos;
   private final List<Sample> levels;
 
-  public PositionChart(Positions positions, long endNanos) {
+  public PositionChart(Positions positions, RunHistory history) {
     this.positions = positions;
-    this.endNanos = Math.max(1, endNanos);
+    this.faults = history.faults().stream().map(it -> it.asked(history.end())).toList();
+    this.endNanos = Math.max(1, history.end());
     Map<BigInteger, Sample> distinct = new TreeMap<>();
     positions.byNode().values().forEach(all -> all.forEach(it -> distinct.put(it.value(), it)));
     this.levels = List.copyOf(distinct.values());
   }
 
-  /** Shades the times of the {@code faults}. */
-  public void write(Html html, List<Interval> faults) {
-    Svg.openFigure(
-        html, LEFT + WIDTH + 40, TOP + HEIGHT + 26, "Each node's " + positions.name() + " by time");
-    html.open("g", "class", "around fault");
+  int width() {
+    return LEFT + WIDTH + 40;
+  }
+
+  int height() {
+    return TOP + HEIGHT + 26;
+  }
+
+  /** The CSS classes of the line with this index. */
+  static String style(int index) {
+    return "position line" + index % STYLES;
+  }
+
+  /** The times of the faults. */
+  List<Shape> shades() {
+    List<Shape> shades = new ArrayList<>();
     for (Interval fault : faults) {
       double width = Math.max(1, x(fault.to()) - x(fault.from()));
       String box =
           Svg.path("M%.1f %d h%.1f v%d h%.1f Z", x(fault.from()), TOP, width, HEIGHT, -width);
-      html.leaf("path", "", "d", box);
+      shades.add(new Shape.Path(null, box));
     }
-    html.close();
-    axes(html);
-    int count = 0;
-    for (List<Sample> samples : positions.byNode().values()) {
-      html.leaf("path", "", "class", "position line" + count++ % STYLES, "d", line(samples));
-    }
-    html.close(3).open("ul", "class", "legend");
-    count = 0;
-    for (Map.Entry<String, List<Sample>> node : positions.byNode().entrySet()) {
-      html.open("li").leaf("span", "", "class", "swatch position line" + count++ % STYLES);
-      html.text(node.getKey() + ", last at " + node.getValue().getLast().text()).close();
-    }
-    html.close();
+    return shades;
   }
 
-  private void axes(Html html) {
+  List<Shape> axes() {
+    List<Shape> axes = new ArrayList<>();
     for (int tick = 0; tick <= TICKS; tick++) {
       Sample level = levels.get((levels.size() - 1) * tick / TICKS);
-      Svg.line(html, "guide", LEFT, y(level), LEFT + WIDTH, y(level));
-      Svg.label(html, level.text(), LEFT - 6, y(level) + 4, "end");
+      axes.add(new Shape.Guide(LEFT, y(level), LEFT + WIDTH, y(level)));
+      axes.add(new Shape.Text("label", level.text(), LEFT - 6, y(level) + 4, "end"));
       long nanos = endNanos / TICKS * tick;
-      Svg.label(html, Wording.at(nanos), x(nanos), TOP + HEIGHT + 18, "middle");
+      axes.add(new Shape.Text("label", Wording.at(nanos), x(nanos), TOP + HEIGHT + 18, "middle"));
     }
+    return axes;
   }
 
   /** A step at each answer, but at most one for each pixel. */
-  private String line(List<Sample> samples) {
+  String line(List<Sample> samples) {
     Map<Long, Sample> byPixel = new TreeMap<>();
     samples.forEach(sample -> byPixel.put(Math.round(x(sample.entry().time())), sample));
     StringBuilder path = new StringBuilder();

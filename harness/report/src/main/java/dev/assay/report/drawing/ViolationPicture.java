@@ -11,7 +11,6 @@ import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.PlainWords;
 import dev.assay.report.history.RunHistory;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Names;
 import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
@@ -37,15 +36,15 @@ public final class ViolationPicture {
   /** A fault that ended earlier than this before the counterexample is not shown. */
   private static final long RECENT_NANOS = 10_000_000_000L;
 
-  private final List<Operation> operations = new ArrayList<>();
+  final List<Operation> operations = new ArrayList<>();
   private final int omittedOperations;
-  private final List<KnownThen> known;
-  private final Operation culprit;
+  final List<KnownThen> known;
+  final Operation culprit;
   private final List<NodeStory> nodes;
   private final Names names;
-  private final long runEnd;
+  final long runEnd;
   private final long last;
-  private final List<FaultEpisode> faults;
+  final List<FaultEpisode> faults;
   private final int omittedFaults;
 
   /** {@code all} is the counterexample in the order of time, and must not be empty. */
@@ -119,25 +118,11 @@ public final class ViolationPicture {
                 Wording.at(leaders.getLast().reignAt(at).orElseThrow().from())));
   }
 
-  public void write(Html html) {
-    ElasticAxis axis = axis();
-    html.open("figure", "class", "picture", "style", axis.variables(span(culprit))).open("ol");
-    nodes.forEach(node -> node(html, node, axis));
-    for (FaultEpisode fault : faults) {
-      Interval time = fault.asked(runEnd);
-      String text = fault.label() + (fault.targets().isEmpty() ? "" : " of " + fault.targets());
-      row(html, "fault", Wording.at(time.from()), "#fault=" + fault.id());
-      html.text(
-          text + (fault.proven() ? "" : " (not proven)") + ", until " + Wording.at(time.to()));
-      track(html);
-      axis.bar(html, fault.proven() ? "fault" : "hatched", time);
-      html.close(2);
-    }
-    operations.forEach(operation -> operation(html, operation, axis));
-    html.close().leaf("figcaption", caption()).close();
+  Interval culpritTime() {
+    return span(culprit);
   }
 
-  private ElasticAxis axis() {
+  ElasticAxis axis() {
     List<Long> moments = new ArrayList<>();
     Stream.concat(
             operations.stream().map(ViolationPicture::span),
@@ -154,24 +139,26 @@ public final class ViolationPicture {
     return new ElasticAxis(moments);
   }
 
-  private static void node(Html html, NodeStory node, ElasticAxis axis) {
+  record NodeRow(String text, List<Interval> reigns, List<Interval> downs) {}
+
+  /** The nodes that claim to lead or are down within the picture. */
+  List<NodeRow> nodeRows(ElasticAxis axis) {
+    return nodes.stream()
+        .map(node -> nodeRow(node, axis))
+        .filter(row -> !row.reigns().isEmpty() || !row.downs().isEmpty())
+        .toList();
+  }
+
+  private static NodeRow nodeRow(NodeStory node, ElasticAxis axis) {
     List<Interval> reigns =
         axis.visible(node.reigns().stream().map(it -> new Interval(it.from(), it.to())));
     List<Interval> downs =
         axis.visible(node.downs().stream().map(it -> new Interval(it.from(), it.to())));
-    if (reigns.isEmpty() && downs.isEmpty()) {
-      return;
-    }
     String text =
         Stream.of(periods("claims to lead", reigns), periods("is down", downs))
             .filter(it -> !it.isEmpty())
             .collect(Collectors.joining(", and "));
-    html.open("li", "class", "node").leaf("span", "", "class", "when");
-    html.open("span", "class", "what").text(node.name() + " " + text);
-    track(html);
-    reigns.forEach(it -> axis.bar(html, "leader", it));
-    downs.forEach(it -> axis.bar(html, "down", it));
-    html.close(2);
+    return new NodeRow(node.name() + " " + text, reigns, downs);
   }
 
   private static String periods(String verb, List<Interval> all) {
@@ -184,72 +171,53 @@ public final class ViolationPicture {
     };
   }
 
-  private static void row(Html html, String style, String when, String link) {
-    html.open("li", "class", style).leaf("a", when, "class", "when", "href", link);
-    html.open("span", "class", "what");
+  String note(KnownThen known) {
+    return (known.broken() ? "✕ " : "") + Wording.cut(known.text(), LONGEST_NOTE);
   }
 
-  /** Ends the row's sentence. */
-  private static void track(Html html) {
-    html.close().open("span", "class", "track", "aria-hidden", "true");
-  }
-
-  private void operation(Html html, Operation operation, ElasticAxis axis) {
-    Entry first = operation.invocation();
-    boolean wrong = operation.equals(culprit);
-    row(
-        html,
-        wrong ? "operation culprit" : "operation",
-        Wording.at(operation.start()),
-        "#op=" + first.index());
-    sentence(html, operation);
-    for (KnownThen each : operation.known(known)) {
-      String note = Wording.cut(each.text(), LONGEST_NOTE);
-      html.text(" ")
-          .leaf(
-              "span",
-              each.broken() ? "✕ " + note : note,
-              "class",
-              each.broken() ? "known broken" : "known");
+  /** The CSS class of its bar. */
+  String style(Operation operation) {
+    if (operation.equals(culprit) && operation.outcome() != EntryType.INFO) {
+      return "flagged";
     }
-    track(html);
-    // It may have taken effect at any later time.
-    boolean open = operation.outcome() == EntryType.INFO;
-    String style =
-        switch (operation.outcome()) {
-          case OK -> "ok";
-          case FAIL -> "fail";
-          case INFO, INVOKE -> "info";
-          case EVENT -> "marked";
-        };
-    axis.bar(
-        html,
-        wrong && !open ? "flagged" : style,
-        open ? new Interval(operation.start(), Long.MAX_VALUE) : span(operation));
-    html.close(2);
+    return switch (operation.outcome()) {
+      case OK -> "ok";
+      case FAIL -> "fail";
+      case INFO, INVOKE -> "info";
+      case EVENT -> "marked";
+    };
   }
 
-  private void sentence(Html html, Operation operation) {
+  /** An operation with an unknown outcome may have taken effect at any later time. */
+  static Interval bar(Operation operation) {
+    return operation.outcome() == EntryType.INFO
+        ? new Interval(operation.start(), Long.MAX_VALUE)
+        : span(operation);
+  }
+
+  /** {@code asked} and {@code answer} come from the history, and may be empty. */
+  record Sentence(String who, String asked, String outcome, String answer) {}
+
+  Sentence sentence(Operation operation) {
     Entry first = operation.invocation();
     String who = first.actor() instanceof Actor.Nemesis ? "Assay" : names.of(first.actor());
     String asked = Wording.cut(Wording.asked(first), LONGEST_VALUE);
     if (operation.outcome() == EntryType.EVENT) {
       boolean own = first.actor() instanceof Actor.Client;
-      html.text(who + ": " + (own ? asked : Wording.cut(EventWords.of(first), LONGEST_NOTE)));
-      return;
+      String what = own ? asked : Wording.cut(EventWords.of(first), LONGEST_NOTE);
+      return new Sentence(who + ": " + what, "", "", "");
     }
     String answer = Wording.cut(answer(operation), LONGEST_VALUE);
     String node = Objects.toString(operation.node(), "");
-    html.text(who + (node.isEmpty() ? "" : " on " + node) + ": ").value(asked);
-    html.text(
+    return new Sentence(
+        who + (node.isEmpty() ? "" : " on " + node) + ": ",
+        asked,
         switch (operation.outcome()) {
           case OK -> answer.isEmpty() ? " was acknowledged" : " returned ";
           case FAIL -> " failed ";
           default -> " has an unknown outcome ";
-        });
-    if (!answer.isEmpty()) {
-      html.value(operation.outcome() == EntryType.OK ? answer : "(" + answer + ")");
-    }
+        },
+        answer.isEmpty() || operation.outcome() == EntryType.OK ? answer : "(" + answer + ")");
   }
 
   /** A list that is too long to show is summarized by the acknowledged values that it lacks. */
@@ -275,7 +243,7 @@ public final class ViolationPicture {
         : Wording.count(list.size(), "element") + ", without " + missing;
   }
 
-  private String caption() {
+  String caption() {
     return "Time runs to the right, in exact order but not to scale. Select a time to see the"
         + " timeline and the logs there."
         + (omittedOperations == 0

@@ -6,7 +6,6 @@ import dev.assay.report.cause.Row;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The message diagram of a run: its frame in a page, and the data that {@code message-diagram.js}
- * draws there.
+ * The message diagram of a run, as the data that {@code message-diagram.js} draws.
  *
  * @param slots the number of clients; a client's number modulo this is its lane
  * @param traced whether the rows include disk calls and log lines, and a replay can stop at one
@@ -85,47 +83,6 @@ public record MessageDiagram(
             spans(model),
             rows.stream().map(row -> fields(row, each)).toList());
     return OperationPack.zipped(Page.json(data).getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Writes the empty frame, which the script fills from the page's data with this id. */
-  public static void frame(Html html, String id) {
-    html.open("div", "class", "message-diagram", "data-source", id);
-    toolbar(html);
-    html.open("div", "class", "lanes", "tabindex", "0", "role", "group");
-    html.with("aria-label", "The nodes' events in order; diagram.txt has them as text");
-    html.leaf("div", "", "class", "lanes-head").leaf("div", "", "class", "lanes-body").close();
-    html.leaf("pre", "", "class", "lanes-detail", "hidden", "hidden");
-    html.open("p", "class", "note");
-    html.text(
-        "Time runs downwards, one row per event. A green lane leads, a dotted one is down, and"
-            + " purple marks a fault. Select a row for its details.");
-    html.leaf(
-        "span",
-        " An arrow ends where the receiver read the message. Fields such as {1:3} are guessed from"
-            + " the bytes. Yellow rows contain the write.",
-        "class",
-        "traced");
-    html.open("span", "class", "excerpt", "hidden", "hidden");
-    html.text(" Only the rows around the violation are shown; the run's report has the others.");
-    html.close(3);
-  }
-
-  private static void toolbar(Html html) {
-    html.open("div", "class", "lanes-bar");
-    html.leaf("button", "◀", "type", "button", "data-go", "-1", "title", "Previous marked row (p)");
-    html.leaf("button", "▶", "type", "button", "data-go", "1", "title", "Next marked row (n)");
-    filter(html.open("label"), "unrelated", "other keys");
-    filter(html.open("label", "class", "traced"), "repeated", "repeated messages");
-    filter(html.open("label", "class", "traced"), "disk", "disk calls");
-    filter(html.open("label", "class", "traced"), "log", "log lines");
-    filter(html.open("label"), "state", "states");
-    html.single("input", "type", "search", "class", "lanes-find");
-    html.with("placeholder", "Find, then Enter", "aria-label", "Find");
-    html.leaf("span", "", "role", "status").close();
-  }
-
-  private static void filter(Html label, String name, String text) {
-    label.single("input", "type", "checkbox", "name", name).text(" " + text).close();
   }
 
   private static List<Object> fields(Row row, int mostBytes) {

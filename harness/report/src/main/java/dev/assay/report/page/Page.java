@@ -1,6 +1,6 @@
 package dev.assay.report.page;
 
-import dev.assay.report.text.Html;
+import dev.assay.report.text.Templates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -23,41 +24,55 @@ public final class Page {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  private final String title;
-  private final List<String> styles;
-  private final StringBuilder body;
-  private String policy = "default-src 'none'";
+  /** The content of a script element that is not executed. */
+  record Data(String type, String id, String text) {}
 
-  /** {@code styles} names files in {@code css/}; {@code body} is finished HTML. */
+  final String title;
+  final String body;
+  final List<Data> data = new ArrayList<>();
+  String script = "";
+  private final List<String> styles;
+  private boolean connects;
+
+  /** {@code styles} names files in {@code css/}; {@code body} is a rendered template. */
   public Page(String title, List<String> styles, String body) {
     this.title = title;
     this.styles = styles;
-    this.body = new StringBuilder(body);
+    this.body = body;
   }
 
   /** Lets the script send requests to the page's server. */
   public Page connecting() {
-    policy += "; connect-src 'self'";
+    connects = true;
     return this;
   }
 
   /** Adds data for the script. It must be base64 or come from {@link #json}. */
-  public Page data(String type, String id, String data) {
-    body.append("\n<script type=\"%s\" id=\"%s\">%s</script>".formatted(type, id, data));
+  public Page data(String type, String id, String text) {
+    data.add(new Data(type, id, text));
     return this;
   }
 
-  /** Adds the page's only script and its hash, so that the CSP blocks any injected script. */
+  /** Sets the page's only script, which is made of these files in {@code js/}. */
   public Page script(List<String> names) {
-    String script = "\n(function () {\n\"use strict\";\n" + joined(names, "js/", ".js") + "})();\n";
-    body.append("\n<script>").append(script).append("</script>");
-    policy += "; script-src 'sha256-" + hash(script) + "'";
+    script = "\n(function () {\n\"use strict\";\n" + joined(names, "js/", ".js") + "})();\n";
     return this;
+  }
+
+  /** It has the script's hash, so that the browser blocks any injected script. */
+  String policy() {
+    return "default-src 'none'"
+        + (connects ? "; connect-src 'self'" : "")
+        + (script.isEmpty() ? "" : "; script-src 'sha256-" + hash(script) + "'")
+        + "; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'";
+  }
+
+  String css() {
+    return joined(styles, "css/", ".css");
   }
 
   public String text() {
-    String escaped = new Html().text(title).finished();
-    return resource("page.html").formatted(policy, escaped, joined(styles, "css/", ".css"), body);
+    return Templates.REPORT.renderLines("page/document.jte", this);
   }
 
   /** Writes the page atomically. */

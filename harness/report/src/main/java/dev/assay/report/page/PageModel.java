@@ -3,22 +3,15 @@ package dev.assay.report.page;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.core.run.TracedEvent;
-import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.history.TimeBins;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Names;
-import dev.assay.report.text.Wording;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Data that several sections of the page need, computed once.
@@ -74,11 +67,6 @@ public record PageModel(
     return input.names();
   }
 
-  /** A selector for the items nearest to the evidence of the violations. */
-  NearestInTime nearest() {
-    return new NearestInTime(evidence());
-  }
-
   /** The lines that are evidence of a violation. */
   List<Entry> evidence() {
     return evidence(input);
@@ -112,46 +100,5 @@ public record PageModel(
       case INVALID -> 1;
       case UNKNOWN -> 2;
     };
-  }
-
-  /** Chooses the items that are nearest in time to the evidence of a violation. */
-  static final class NearestInTime {
-    private final long[] moments;
-
-    /** Without any evidence, the first items are chosen. */
-    NearestInTime(List<Entry> evidence) {
-      moments = evidence.stream().mapToLong(Entry::time).sorted().distinct().toArray();
-    }
-
-    /** The at most {@code most} nearest items, in their original order. */
-    <T> List<T> of(List<T> all, int most, Function<T, Interval> when) {
-      if (all.size() <= most) {
-        return all;
-      }
-      long[] away = all.stream().mapToLong(each -> away(when.apply(each))).toArray();
-      return IntStream.range(0, all.size())
-          .boxed()
-          .sorted(Comparator.comparingLong(i -> away[i]))
-          .limit(most)
-          .sorted()
-          .map(all::get)
-          .toList();
-    }
-
-    private long away(Interval when) {
-      int at = Arrays.binarySearch(moments, when.from());
-      int next = at < 0 ? -at - 1 : at;
-      long before = next == 0 ? Long.MAX_VALUE : when.from() - moments[next - 1];
-      long after = next == moments.length ? Long.MAX_VALUE : Math.max(0, moments[next] - when.to());
-      return Math.min(before, after);
-    }
-
-    /** Notes how many items were omitted, if any. */
-    void note(Html html, int left, String thing) {
-      if (left > 0) {
-        String which = moments.length == 0 ? " later" : " farther from the violation";
-        html.note("… and " + Wording.count(left, thing) + which + "; see history.jsonl.");
-      }
-    }
   }
 }

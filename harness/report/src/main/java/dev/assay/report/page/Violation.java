@@ -6,7 +6,6 @@ import dev.assay.report.drawing.ViolationPicture;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.lease.HoldView;
-import dev.assay.report.text.Html;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,8 +16,8 @@ import java.util.Set;
 /** A violated guarantee below its headline: a few words on it, and its picture. */
 final class Violation {
   private final PageModel model;
-  private final Guarantee guarantee;
-  private final Optional<ViolationPicture> picture;
+  final Guarantee guarantee;
+  final Optional<ViolationPicture> picture;
 
   Violation(PageModel model, Guarantee guarantee) {
     this.model = model;
@@ -48,24 +47,8 @@ final class Violation {
     return found;
   }
 
-  void explain(Html html) {
-    picture
-        .flatMap(ViolationPicture::rivals)
-        .ifPresent(it -> html.leaf("p", it, "class", "reason"));
-    String meaning = Meanings.of(guarantee.name());
-    html.open("p", "class", "promise").text("This violates ").leaf("b", guarantee.name());
-    html.text(meaning.isEmpty() ? "." : ": " + meaning + ".");
-    if (!guarantee.anomaly().isEmpty()) {
-      html.text(" ").leaf("span", guarantee.anomaly(), "class", "tag");
-    }
-    html.close();
-  }
-
-  /** Holders say more about a lock or a leadership than single operations do. */
-  void draw(Html html) {
-    HoldView.of(guarantee, model.input().history(), model.history())
-        .ifPresentOrElse(
-            view -> new HoldsFigure(model, view).write(html),
-            () -> picture.ifPresent(it -> it.write(html)));
+  Optional<HoldsFigure> holds() {
+    return HoldView.of(guarantee, model.input().history(), model.history())
+        .map(view -> new HoldsFigure(model, view));
   }
 }

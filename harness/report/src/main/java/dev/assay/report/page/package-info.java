@@ -1,6 +1,6 @@
 /**
- * The sections of {@code report.html}, each of which writes finished HTML, and the data for the
- * page's script. {@link dev.assay.report.page.PageModel} holds what the sections share.
+ * What the sections of {@code report.html} compute for their templates, and the data for the page's
+ * script. {@link dev.assay.report.page.PageModel} holds what the sections share.
  */
 @NullMarked
 package dev.assay.report.page;

@@ -1,19 +1,20 @@
 package dev.assay.report.results;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
-import dev.assay.report.page.VerdictBadge;
-import dev.assay.report.results.Comparison.Row;
-import dev.assay.report.text.Html;
+import dev.assay.report.text.Templates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The page of a {@link Comparison}; it opens from disk and needs no script. */
-public record ComparePage(Comparison comparison, Function<Path, String> links, Html html) {
+public record ComparePage(
+    Comparison comparison, Function<Path, String> links, Map<String, String> above) {
   private static final List<String> STYLES =
       List.of("base", "sections", "results", "compare", "print");
 
@@ -39,51 +40,18 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     return new Page(
         "Two " + runs.things() + " compared",
         STYLES,
-        new ComparePage(runs, links, new Html()).body(above));
+        Templates.REPORT.render("results/compare.jte", new ComparePage(runs, links, above)));
   }
 
-  private String body(Map<String, String> above) {
-    html.masthead("two " + comparison.things() + " compared", above);
-    List<String> groups = comparison.rows().stream().map(Row::group).distinct().toList();
-    groups.forEach(group -> html.leaf("a", group, "href", "#" + group));
-    html.close(2).open("main");
-    html.open("section", "id", "runs").open("div", "class", "pair");
-    run("First", comparison.first());
-    run("Second", comparison.second());
-    html.close();
-    html.note(
-        "● marks a row in which they differ. A factor is the second value divided by the first.");
-    html.close();
-    groups.forEach(this::group);
-    return html.close().finished();
+  String link(Comparison.Side side) {
+    return Page.link(links.apply(side.folder()).replace('\\', '/')) + "/" + side.page();
   }
 
-  private void run(String which, Comparison.Side run) {
-    String folder = Page.link(links.apply(run.folder()).replace('\\', '/'));
-    html.open("article").leaf("h2", which);
-    html.open("p");
-    VerdictBadge.word(html, run.verdict());
-    html.text(" ").leaf("a", "open", "href", folder + "/" + run.page()).close();
-    html.leaf("p", run.reason(), "class", "reason");
-    html.leaf("code", run.folder().toString()).close();
-  }
-
-  private void group(String group) {
-    html.open("section", "id", group).leaf("h2", group, "class", "group-title");
-    html.open("div", "class", "scroll").open("table", "class", "compared");
-    html.headings("", "First", "Second", "");
-    comparison.rows().stream()
-        .filter(row -> row.group().equals(group) && !row.blank())
-        .forEach(this::row);
-    html.close(4);
-  }
-
-  private void row(Row row) {
-    html.open("tr", "class", row.differs() ? "differs" : "same").open("th", "scope", "row");
-    html.leaf("span", row.differs() ? "●" : "", "class", "mark", "aria-hidden", "true");
-    html.text(row.name()).close();
-    html.open("td").value(row.words(row.first())).close();
-    html.open("td").value(row.words(row.second())).close();
-    html.number(row.change()).close();
+  /** An unrecognized word counts as unknown. */
+  static Verdict verdict(Comparison.Side side) {
+    return Stream.of(Verdict.values())
+        .filter(each -> each.word().equals(side.verdict()))
+        .findAny()
+        .orElse(Verdict.UNKNOWN);
   }
 }

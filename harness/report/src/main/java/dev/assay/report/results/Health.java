@@ -1,13 +1,10 @@
 package dev.assay.report.results;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.report.page.Page;
-import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.RunSummary.Standing;
 import dev.assay.report.results.TestHistory.State;
 import dev.assay.report.suite.Status;
-import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +17,7 @@ import java.util.function.Predicate;
  */
 final class Health {
   /** The deciding suites, newest first. */
-  private final List<Build> current;
+  final List<Build> current;
 
   /** The tests of their subjects, up to these suites. */
   private final List<TestHistory> tests = new ArrayList<>();
@@ -40,7 +37,7 @@ final class Health {
   }
 
   /** The newest suite with the worst verdict. */
-  private Build worst() {
+  Build worst() {
     return current.stream()
         .filter(it -> it.standing() != Standing.UNKNOWN || !isRepeated(it))
         .min(Comparator.comparing(Build::standing))
@@ -86,33 +83,19 @@ final class Health {
     return tests.stream().filter(which).count();
   }
 
-  void write(Html html) {
-    Build worst = worst();
-    Verdict verdict = Verdict.valueOf(worst.standing().name());
-    String usual =
-        switch (verdict) {
-          case VALID -> "no test fails";
-          case INVALID -> "a test fails";
-          case UNKNOWN ->
-              (worst.equals(current.getFirst()) ? "the latest" : "a") + " suite is inconclusive";
-        };
-    VerdictBadge.openHeadline(html, verdict, Wording.title(verdict));
-    html.text(" ").leaf("span", changes().isEmpty() ? usual : changes()).close();
-    Build latest = current.getFirst();
-    html.open("p", "class", "promise")
-        .leaf("a", "The latest suite", "href", Page.link(latest.page()));
-    html.text(" began at " + latest.name() + ", and had " + latest.about() + ".");
-    if (current.size() > 1) {
-      html.text(" The verdict covers the " + current.size() + " suites of that commit.");
+  Verdict verdict() {
+    return Verdict.valueOf(worst().standing().name());
+  }
+
+  String headline() {
+    if (!changes().isEmpty()) {
+      return changes();
     }
-    if (!worst.equals(latest)) {
-      html.text(" ").leaf("a", "An earlier one", "href", Page.link(worst.page()));
-      html.text(" (" + worst.subject() + ") is " + worst.standing().word() + ".");
-    }
-    html.close();
-    if (verdict == Verdict.UNKNOWN) {
-      html.leaf("p", worst.reason(), "class", "promise");
-    }
-    html.close(3);
+    return switch (verdict()) {
+      case VALID -> "no test fails";
+      case INVALID -> "a test fails";
+      case UNKNOWN ->
+          (worst().equals(current.getFirst()) ? "the latest" : "a") + " suite is inconclusive";
+    };
   }
 }

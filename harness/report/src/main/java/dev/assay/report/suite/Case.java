@@ -3,6 +3,8 @@ package dev.assay.report.suite;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.report.history.PlainWords;
+import dev.assay.report.text.Wording;
 import java.util.List;
 
 /**
@@ -79,6 +81,18 @@ public record Case(
   /** The reason of its waiver if a suite has waived it, else its own. */
   String why() {
     return run.waiver().isEmpty() ? reason : run.waiver();
+  }
+
+  /** What a page's table shows as its result. */
+  String result() {
+    if (hasRun() && status == Status.VALID) {
+      return Wording.count(run.operations(), "operation") + " succeeded.";
+    }
+    if (run.violations().isEmpty()) {
+      return reason;
+    }
+    String waiver = run.waiver().isEmpty() ? "" : " Waived: " + run.waiver();
+    return PlainWords.sentence(PlainWords.of(run.violations().getFirst())) + waiver;
   }
 
   public Case leading(List<Related> others) {

@@ -1,7 +1,5 @@
 package dev.assay.report.suite;
 
-import dev.assay.report.text.Html;
-
 /** The outcome of a {@link Case} or of a trial, worst first. */
 public enum Status {
   INVALID("invalid", "✕", "invalid"),
@@ -42,9 +40,5 @@ public enum Status {
   /** Whether it leaves the verdict valid. */
   public boolean passes() {
     return this == VALID || this == WAIVED || this == LEFT_OUT;
-  }
-
-  public Html badge(Html html, String text) {
-    return html.badge(tone, mark, text);
   }
 }

@@ -1,4 +1,4 @@
-/** HTML, Markdown and XML writers that escape all text, and wording shared by all pages. */
+/** Templates, and Markdown and XML writers, which escape all text; wording shared by all pages. */
 @NullMarked
 package dev.assay.report.text;
 

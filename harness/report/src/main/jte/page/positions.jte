@@ -1,0 +1,2 @@
+@param dev.assay.report.drawing.PositionChart chart
+@template.drawing.positions(chart)
