@@ -42,7 +42,10 @@
     <module>harness/systems/kafka</module>
     <module>harness/report</module>
     <module>harness/engine</module>
-    <module>harness/lab</module>
+    <module>harness/batch</module>
+    <module>harness/suite</module>
+    <module>harness/shrink</module>
+    <module>harness/search</module>
     <module>harness/testbed</module>
     <module>harness/output</module>
     <module>tools</module>
@@ -168,7 +171,22 @@
       </dependency>
       <dependency>
         <groupId>dev.assay</groupId>
-        <artifactId>assay-lab</artifactId>
+        <artifactId>assay-batch</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-suite</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-shrink</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-search</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

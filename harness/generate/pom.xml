@@ -11,7 +11,7 @@
   <name>assay-generate</name>
   <description>Histories generated from a seed, valid or with planted violations</description>
   <properties>
-    <assay.module>dev.assay.checker.generate</assay.module>
+    <assay.module>dev.assay.generate</assay.module>
   </properties>
   <dependencies>
     <dependency>

@@ -11,7 +11,7 @@
   <name>assay-history</name>
   <description>Histories and their file formats</description>
   <properties>
-    <assay.module>dev.assay.checker.history</assay.module>
+    <assay.module>dev.assay.history</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
   <dependencies>

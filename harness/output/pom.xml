@@ -11,12 +11,12 @@
   <name>assay-output</name>
   <description>The base class, exit codes and output of all commands</description>
   <properties>
-    <assay.module>dev.assay.cli.output</assay.module>
+    <assay.module>dev.assay.output</assay.module>
   </properties>
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-lab</artifactId>
+      <artifactId>assay-search</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -18,7 +18,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-lab</artifactId>
+      <artifactId>assay-batch</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-suite</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-shrink</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>

@@ -1,6 +1,6 @@
 @import dev.assay.report.history.FaultEpisode.Standing
 @import dev.assay.report.text.Wording
-@import dev.assay.checker.exercise.MetGap
+@import dev.assay.checker.run.MetGap
 @param ExercisedSection section
 !{PageModel model = section.model();}
 <div class="columns">

@@ -1,10 +1,10 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Track;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,5 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Effect;
-import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.checker.fault.FaultKind.Trait;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.Evidence;
@@ -16,6 +10,12 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Effect;
+import dev.assay.history.fault.FaultKind.Track;
+import dev.assay.history.fault.FaultKind.Trait;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

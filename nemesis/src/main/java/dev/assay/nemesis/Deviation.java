@@ -1,23 +1,23 @@
 package dev.assay.nemesis;
 
-import static dev.assay.checker.fault.HeldCalls.ANY;
-import static dev.assay.checker.fault.HeldCalls.FILE;
-import static dev.assay.checker.fault.HeldCalls.LOG;
-import static dev.assay.checker.fault.HeldCalls.NAME;
-import static dev.assay.checker.fault.HeldCalls.SOCKET;
-import static dev.assay.checker.fault.HeldCalls.SYNC;
-import static dev.assay.checker.fault.HeldCalls.WAKE;
 import static dev.assay.core.plan.Cue.A_LEADER;
 import static dev.assay.core.plan.Cue.percentOfElection;
 import static dev.assay.core.plan.Cue.writes;
 import static dev.assay.core.plan.Role.ACTOR;
 import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
+import static dev.assay.history.fault.HeldCalls.ANY;
+import static dev.assay.history.fault.HeldCalls.FILE;
+import static dev.assay.history.fault.HeldCalls.LOG;
+import static dev.assay.history.fault.HeldCalls.NAME;
+import static dev.assay.history.fault.HeldCalls.SOCKET;
+import static dev.assay.history.fault.HeldCalls.SYNC;
+import static dev.assay.history.fault.HeldCalls.WAKE;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.HeldCalls;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.HeldCalls;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;
 import java.util.Map;

@@ -14,10 +14,10 @@ import static dev.assay.core.plan.Role.LEADER;
 import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.run.RunSpec;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import dev.assay.nemesis.FaultKinds.Group;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.util.ArrayList;

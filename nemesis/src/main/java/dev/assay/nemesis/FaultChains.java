@@ -20,11 +20,11 @@ import static dev.assay.core.plan.Role.F1;
 import static dev.assay.core.plan.Role.F2;
 import static dev.assay.core.plan.Role.LEADER;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

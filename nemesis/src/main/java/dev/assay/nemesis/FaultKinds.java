@@ -1,19 +1,19 @@
 package dev.assay.nemesis;
 
-import static dev.assay.checker.fault.FaultKind.GROUPS;
-import static dev.assay.checker.fault.FaultNames.NONE;
+import static dev.assay.history.fault.FaultKind.GROUPS;
+import static dev.assay.history.fault.FaultNames.NONE;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.checker.fault.FaultKind.Trait;
-import dev.assay.checker.fault.FaultNames;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Track;
+import dev.assay.history.fault.FaultKind.Trait;
+import dev.assay.history.fault.FaultNames;
+import dev.assay.history.fault.QualifiedName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.fault.LossLimit;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultKind;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.Step;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

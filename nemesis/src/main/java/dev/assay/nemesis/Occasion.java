@@ -1,8 +1,8 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;
 import java.util.function.Consumer;

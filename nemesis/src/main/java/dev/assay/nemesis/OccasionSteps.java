@@ -30,12 +30,12 @@ import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
 import static dev.assay.core.plan.Role.VOTER;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.HeldCalls;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.HeldCalls;
+import dev.assay.history.fault.Parameters;
 import dev.assay.nemesis.Occasion.Operation;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultNames;
 import dev.assay.core.run.Arguments;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

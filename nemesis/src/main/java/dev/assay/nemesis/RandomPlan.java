@@ -1,11 +1,5 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.checker.fault.FaultKind.Trait;
-import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Fault;
@@ -17,6 +11,12 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Track;
+import dev.assay.history.fault.FaultKind.Trait;
+import dev.assay.history.fault.Parameters;
+import dev.assay.history.fault.QualifiedName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

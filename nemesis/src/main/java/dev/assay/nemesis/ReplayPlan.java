@@ -1,7 +1,7 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.exercise.FaultStrike;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.run.FaultStrike;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.ClientLine;
 import dev.assay.core.plan.Fault;

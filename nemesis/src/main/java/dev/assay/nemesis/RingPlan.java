@@ -1,9 +1,9 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,8 +1,8 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

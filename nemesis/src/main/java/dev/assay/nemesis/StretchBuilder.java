@@ -1,8 +1,5 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.plan.ClientRole;
@@ -14,6 +11,9 @@ import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Stretch;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

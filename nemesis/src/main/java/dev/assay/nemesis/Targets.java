@@ -1,11 +1,5 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Links;
-import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction;
@@ -13,6 +7,12 @@ import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.Injection;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Links;
+import dev.assay.history.fault.Parameters;
+import dev.assay.history.fault.QualifiedName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -10,8 +10,8 @@ import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
 import static dev.assay.core.plan.Role.VOTER;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.Odds.Move;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -18,8 +18,8 @@ import static dev.assay.core.plan.Role.LEADER;
 import static dev.assay.core.plan.Role.PEER;
 import static dev.assay.core.plan.Role.VOTER;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Cue;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.Occasion.Operation;
 import dev.assay.nemesis.Odds.Move;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Stretch;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

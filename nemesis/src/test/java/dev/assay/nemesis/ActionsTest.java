@@ -3,7 +3,6 @@ package dev.assay.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
@@ -15,6 +14,7 @@ import dev.assay.core.plan.Step;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.history.fault.ActionNames;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.time.Duration;
 import java.util.ArrayList;

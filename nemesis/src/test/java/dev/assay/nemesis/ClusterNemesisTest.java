@@ -2,9 +2,6 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -14,6 +11,9 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Track;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.FaultKinds.Group;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.util.List;

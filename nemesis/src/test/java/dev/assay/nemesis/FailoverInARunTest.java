@@ -3,11 +3,11 @@ package dev.assay.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.FaultTally;
-import dev.assay.checker.exercise.ProgressChecker;
-import dev.assay.checker.exercise.RecoveryChecker;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FaultTally;
+import dev.assay.checker.run.ProgressChecker;
+import dev.assay.checker.run.RecoveryChecker;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.ActionKind;

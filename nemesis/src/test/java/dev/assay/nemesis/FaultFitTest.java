@@ -3,8 +3,6 @@ package dev.assay.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.PlanCodec;
@@ -15,6 +13,8 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

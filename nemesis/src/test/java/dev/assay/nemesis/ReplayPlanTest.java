@@ -2,10 +2,10 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.exercise.FaultStrike;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.run.FaultStrike;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.Outcome;
 import java.util.List;

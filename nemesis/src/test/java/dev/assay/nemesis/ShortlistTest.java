@@ -2,12 +2,12 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultKind.Track;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

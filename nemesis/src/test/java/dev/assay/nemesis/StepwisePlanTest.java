@@ -2,10 +2,10 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.run.FaultTally;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.PlanCodec;

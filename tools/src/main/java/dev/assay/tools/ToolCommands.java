@@ -1,6 +1,6 @@
 package dev.assay.tools;
 
-import dev.assay.cli.output.CommandProvider;
+import dev.assay.output.CommandProvider;
 import dev.assay.tools.bench.BenchCommand;
 import dev.assay.tools.hunt.BugsHuntCommand;
 import dev.assay.tools.mutants.MutantsCommand;

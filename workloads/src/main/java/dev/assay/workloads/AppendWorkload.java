@@ -1,11 +1,11 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

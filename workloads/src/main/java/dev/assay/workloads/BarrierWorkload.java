@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
@@ -10,6 +9,7 @@ import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;

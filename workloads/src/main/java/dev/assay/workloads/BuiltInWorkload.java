@@ -1,7 +1,6 @@
 package dev.assay.workloads;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.generator.Generators;
@@ -15,6 +14,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Clients;
+import dev.assay.history.fault.FaultKind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

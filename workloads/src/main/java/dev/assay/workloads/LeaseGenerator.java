@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -12,6 +11,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;

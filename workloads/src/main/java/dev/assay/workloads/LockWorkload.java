@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -16,6 +15,7 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;

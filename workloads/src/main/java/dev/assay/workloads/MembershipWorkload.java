@@ -1,6 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
@@ -9,6 +8,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.workloads.EphemeralWorkload.EphemeralGenerator;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 
 /**

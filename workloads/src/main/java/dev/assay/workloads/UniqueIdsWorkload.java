@@ -1,10 +1,10 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultKind;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.assay.workloads;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.spi.Workload.Ability;
 import dev.assay.core.spi.Workload.Writes;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.workloads.BuiltInWorkload.Calls;
 import java.util.Collections;
 import java.util.List;

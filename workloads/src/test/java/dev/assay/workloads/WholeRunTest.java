@@ -3,12 +3,12 @@ package dev.assay.workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.ExercisedChecker;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.run.ExercisedChecker;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.assay.cli;
 
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Backends;
+import dev.assay.history.formats.HistoryFormat;
+import dev.assay.history.formats.HistorySinks;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
 import java.util.ArrayList;

@@ -1,14 +1,12 @@
 package dev.assay.cli;
 
+import dev.assay.batch.Shard;
 import dev.assay.checker.KnownNames;
 import dev.assay.cli.backup.BackupCommands;
 import dev.assay.cli.bugs.BugsCommand;
 import dev.assay.cli.check.CheckCommand;
 import dev.assay.cli.check.ConvertCommand;
 import dev.assay.cli.check.GenerateCommand;
-import dev.assay.cli.output.CommandProvider;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.results.CompareCommand;
 import dev.assay.cli.results.MergeCommand;
 import dev.assay.cli.results.ReportCommand;
@@ -29,7 +27,9 @@ import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.Shard;
+import dev.assay.output.CommandProvider;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

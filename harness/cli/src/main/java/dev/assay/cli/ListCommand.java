@@ -1,13 +1,13 @@
 package dev.assay.cli;
 
-import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.judge.ModelCheckers;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.core.plan.Cue;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.history.fault.FaultNames;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.report.text.TerminalText;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package dev.assay.cli;
 
 import dev.assay.checker.history.HistoryException;
 import dev.assay.cli.check.CheckCommand;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.RunLog;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.OutputException;
@@ -11,6 +9,8 @@ import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.RunLog;
 import dev.assay.report.text.TerminalText;
 import dev.assay.ring.admin.RingException;
 import java.io.BufferedOutputStream;

@@ -1,7 +1,7 @@
 package dev.assay.cli;
 
-import dev.assay.cli.output.ExitCode;
 import dev.assay.engine.backend.Backends;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

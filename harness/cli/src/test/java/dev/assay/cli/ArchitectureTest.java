@@ -38,7 +38,7 @@ final class ArchitectureTest {
   private static final String OURS = "dev.assay..";
   private static final String SERVER = "dev.assay.server.";
 
-  /** A module's folder, and its name: that of its package below dev.assay, if no other is given. */
+  /** A module's folder, and its name: that of its package below dev.assay. */
   private static final Map<String, String> MODULES =
       Map.ofEntries(
           Map.entry("reference-server/server", "server"),
@@ -54,7 +54,10 @@ final class ArchitectureTest {
           Map.entry("harness/virtual", "virtual"),
           Map.entry("harness/plugin", "plugin"),
           Map.entry("harness/report", "report"),
-          Map.entry("harness/lab", "lab"),
+          Map.entry("harness/batch", "batch"),
+          Map.entry("harness/suite", "suite"),
+          Map.entry("harness/shrink", "shrink"),
+          Map.entry("harness/search", "search"),
           Map.entry("tools", "tools"),
           Map.entry("harness/engine", "engine"),
           Map.entry("harness/junit", "junit"),
@@ -63,18 +66,8 @@ final class ArchitectureTest {
           Map.entry("nemesis", "nemesis"),
           Map.entry("workloads", "workloads"));
 
-  /** Modules whose packages lie below that of another one, where users know them. */
-  private static final Map<String, List<String>> PACKAGES =
-      Map.of(
-          "history",
-          List.of(
-              "dev.assay.checker.history..",
-              "dev.assay.checker.formats..",
-              "dev.assay.checker.edn.."),
-          "generate",
-          List.of("dev.assay.checker.generate.."),
-          "output",
-          List.of("dev.assay.cli.output.."));
+  /** The one package that is not named after its module, because the manual shows its classes. */
+  private static final String HISTORY = "dev.assay.checker.history..";
 
   private static final String SYSTEMS = "harness/systems/";
 
@@ -94,9 +87,12 @@ final class ArchitectureTest {
           Map.entry("plugin", List.of("workloads")),
           Map.entry("report", List.of("core")),
           Map.entry("engine", List.of("workloads", "nemesis", "virtual", "report", "plugin")),
-          Map.entry("lab", List.of("engine")),
-          Map.entry("testbed", List.of("lab", "simulator")),
-          Map.entry("output", List.of("lab")),
+          Map.entry("batch", List.of("engine")),
+          Map.entry("suite", List.of("batch")),
+          Map.entry("shrink", List.of("batch")),
+          Map.entry("search", List.of("shrink")),
+          Map.entry("testbed", List.of("suite", "search", "simulator")),
+          Map.entry("output", List.of("suite", "search")),
           Map.entry("tools", List.of("output", "testbed", "generate")),
           Map.entry("junit", List.of("engine")),
           Map.entry("testcontainers", List.of("junit")),
@@ -238,7 +234,15 @@ final class ArchitectureTest {
 
   /** {@code RecorderProcess} is a process of its own. */
   @ParameterizedTest
-  @ValueSource(strings = {"harness/engine", "harness/lab", "harness/testbed"})
+  @ValueSource(
+      strings = {
+        "harness/engine",
+        "harness/batch",
+        "harness/suite",
+        "harness/shrink",
+        "harness/search",
+        "harness/testbed"
+      })
   void runsDoNotDependOnTheCommandLine(String folder) {
     noClasses()
         .that()
@@ -271,7 +275,15 @@ final class ArchitectureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"harness/core", "harness/engine", "harness/lab"})
+  @ValueSource(
+      strings = {
+        "harness/core",
+        "harness/engine",
+        "harness/batch",
+        "harness/suite",
+        "harness/shrink",
+        "harness/search"
+      })
   void theHarnessBuildsWithoutTheReferenceServer(String folder) {
     assertThat(tree.lines(Path.of(folder, "pom.xml")))
         .noneMatch(Pattern.compile("assay-(server|ring|simulator|testbed)").asPredicate());
@@ -332,13 +344,10 @@ final class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaClass> partOf(String name) {
-    List<String> own = PACKAGES.getOrDefault(name, List.of("dev.assay." + name + ".."));
-    String[] others =
-        PACKAGES.entrySet().stream()
-            .filter(each -> !each.getKey().equals(name))
-            .flatMap(each -> each.getValue().stream())
-            .toArray(String[]::new);
-    return resideInAnyPackage(own.toArray(String[]::new)).and(not(resideInAnyPackage(others)));
+    DescribedPredicate<JavaClass> named = resideInAPackage("dev.assay." + name + "..");
+    return name.equals("history")
+        ? named.or(resideInAPackage(HISTORY))
+        : named.and(not(resideInAPackage(HISTORY)));
   }
 
   private static Set<String> reachable(String name) {

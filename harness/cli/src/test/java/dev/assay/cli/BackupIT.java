@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.backup.HeldFiles;
 import dev.assay.cli.backup.NodeFiles;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RunOption;
@@ -11,6 +10,7 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.TestSetup;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

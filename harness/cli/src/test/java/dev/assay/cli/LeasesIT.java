@@ -3,12 +3,12 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.run.RecordedFault;
 import dev.assay.cluster.linux.Program;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.compatibility.AssayCall;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.output.ExitCode;
 import java.util.List;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;

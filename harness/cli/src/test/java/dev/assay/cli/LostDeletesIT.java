@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.linux.Program;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.explore.trial.Phases;
+import dev.assay.search.trial.Phases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.RunLog;
+import dev.assay.output.ExitCode;
+import dev.assay.output.RunLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

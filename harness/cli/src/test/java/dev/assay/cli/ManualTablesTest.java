@@ -3,10 +3,10 @@ package dev.assay.cli;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultNames;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.plan.Cue;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.assay.cli;
 
-import dev.assay.checker.fault.FaultKind;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.util.ArrayList;

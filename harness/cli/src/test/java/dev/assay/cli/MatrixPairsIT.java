@@ -6,8 +6,8 @@ import static dev.assay.cli.MatrixFeature.SHRINKING;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.cli.MatrixService.Result;
+import dev.assay.history.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.batch.Trials;
 import dev.assay.cluster.linux.Program;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.Trials;
 import dev.assay.tools.mutants.Mutant;
 import dev.assay.tools.mutants.MutantBuilder;
 import java.io.IOException;

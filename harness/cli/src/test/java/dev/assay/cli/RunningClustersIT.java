@@ -3,10 +3,10 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.Sandbox;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,9 +3,9 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.exercise.LeftOutFaults;
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.run.LeftOutFaults;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.RunSpec;

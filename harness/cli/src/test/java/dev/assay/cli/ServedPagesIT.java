@@ -3,9 +3,9 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.batch.ProgressFile;
+import dev.assay.batch.serve.ResultsServer;
 import dev.assay.cluster.reaper.RunRecord;
-import dev.assay.lab.ProgressFile;
-import dev.assay.lab.serve.ResultsServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

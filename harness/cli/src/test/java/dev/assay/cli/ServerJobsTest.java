@@ -2,8 +2,8 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.Waivers;
 import dev.assay.core.run.TextFile;
-import dev.assay.lab.Waivers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -3,8 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.History;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.linux.Privileges;

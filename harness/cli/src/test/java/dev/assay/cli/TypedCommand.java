@@ -1,7 +1,7 @@
 package dev.assay.cli;
 
+import dev.assay.batch.Shard;
 import dev.assay.cli.Commands.WrongUsage;
-import dev.assay.lab.Shard;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
@@ -18,6 +16,8 @@ import dev.assay.core.system.Claims;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.OfferedActions;

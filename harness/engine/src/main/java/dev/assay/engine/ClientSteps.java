@@ -1,7 +1,5 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.ClientRole;
@@ -9,6 +7,8 @@ import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.Arguments;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,8 +2,6 @@ package dev.assay.engine;
 
 import static dev.assay.core.run.Arguments.require;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.PlanCodec;
@@ -15,6 +13,8 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.ScheduleParser.Line;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import dev.assay.workloads.BuiltInWorkload;
 import java.nio.file.Path;
 import java.util.ArrayList;

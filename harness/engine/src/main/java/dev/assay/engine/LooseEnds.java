@@ -1,11 +1,11 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,14 +1,13 @@
 package dev.assay.engine;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.LeftOutFaults;
-import dev.assay.checker.exercise.StretchPace;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.run.LeftOutFaults;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.reaper.RunRecord;
@@ -20,6 +19,7 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.StretchDecision.Origin;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.assay.engine;
 
-import dev.assay.checker.exercise.LeftOutFaults;
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.judge.ReportOrder;
+import dev.assay.checker.run.LeftOutFaults;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;

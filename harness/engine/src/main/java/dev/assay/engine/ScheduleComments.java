@@ -1,14 +1,14 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.checker.verdict.Words;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
+import dev.assay.history.fault.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,6 @@
 package dev.assay.engine;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.cluster.fault.MembershipFaults;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
@@ -11,6 +8,9 @@ import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Serving;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
+import dev.assay.history.fault.QualifiedName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
@@ -18,6 +17,7 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.ActionNames;
 import dev.assay.nemesis.ClusterNemesis;
 import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.Shortlist;

@@ -1,11 +1,11 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import dev.assay.nemesis.Stretches;
 import java.util.List;
 import java.util.Optional;

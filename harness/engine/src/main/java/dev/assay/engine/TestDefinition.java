@@ -1,6 +1,5 @@
 package dev.assay.engine;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
@@ -14,6 +13,7 @@ import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.ClientFaultDraws;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.description.DescribedSecrets;

@@ -2,7 +2,6 @@ package dev.assay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
@@ -12,6 +11,7 @@ import dev.assay.engine.StretchDecision.Origin;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.workloads.Workloads;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -16,6 +15,7 @@ import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.LeaseKeptChecker;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lock.MutualExclusionChecker;
+import dev.assay.checker.run.CircumstanceFinder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.history.ReportInput;

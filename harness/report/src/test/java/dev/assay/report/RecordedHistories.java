@@ -1,8 +1,6 @@
 package dev.assay.report;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
@@ -10,6 +8,8 @@ import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import dev.assay.report.history.RecordedInput;
 import dev.assay.report.history.ReportInput;
 import java.io.IOException;

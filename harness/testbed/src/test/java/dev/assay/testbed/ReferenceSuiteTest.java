@@ -2,16 +2,16 @@ package dev.assay.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.PlannedRun;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.lab.PlannedRun;
-import dev.assay.lab.suite.Profile;
-import dev.assay.lab.suite.SuitePlan;
-import dev.assay.lab.suite.SuiteRequest;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.SimCluster;
+import dev.assay.suite.Profile;
+import dev.assay.suite.SuitePlan;
+import dev.assay.suite.SuiteRequest;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.assay.tools.bench;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.RunLog;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.RunLog;
+import dev.assay.output.Subcommand;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;

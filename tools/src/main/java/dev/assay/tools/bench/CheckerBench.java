@@ -3,16 +3,12 @@ package dev.assay.tools.bench;
 import static dev.assay.checker.zones.RegisterHistory.NEVER;
 import static dev.assay.checker.zones.RegisterHistory.NONE;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.generate.GeneratedModel;
-import dev.assay.checker.generate.HistoryGenerator;
-import dev.assay.checker.generate.HistorySettings;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.ReadHistory;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.model.CounterModel;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.HintSpoiler;
@@ -31,7 +27,11 @@ import dev.assay.checker.zones.Zones;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.Trials;
+import dev.assay.generate.GeneratedModel;
+import dev.assay.generate.HistoryGenerator;
+import dev.assay.generate.HistorySettings;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +100,7 @@ public record CheckerBench(
       List<Entry> entries = HistoryGenerator.generate(made, how);
       ReadHistory history = ReadHistory.of(HintSpoiler.spoil(seed, entries, wrong));
       history.ofClients();
-      Checker checker = OrderChecker.linearizable(model);
+      Checker checker = LinearizabilityChecker.linearizable(model);
       report(
           wrong == 0 ? name : name + "-wrong-" + wrong,
           () -> checker.check(history, LIMITS).getFirst().verdict() == Verdict.VALID);
@@ -115,9 +115,10 @@ public record CheckerBench(
   }
 
   private void recorded(Path folder) throws IOException, InterruptedException {
-    OrderChecker<?, ?> register = OrderChecker.linearizable(REGISTER);
-    OrderChecker<?, ?> keys = OrderChecker.linearizable(new KeyValueModel());
-    OrderChecker<?, ?> store = OrderChecker.linearizable(new KeyValueStoreModel());
+    LinearizabilityChecker<?, ?> register = LinearizabilityChecker.linearizable(REGISTER);
+    LinearizabilityChecker<?, ?> keys = LinearizabilityChecker.linearizable(new KeyValueModel());
+    LinearizabilityChecker<?, ?> store =
+        LinearizabilityChecker.linearizable(new KeyValueStoreModel());
     List<BooleanSupplier> all = new ArrayList<>();
     for (Path file : files(folder.resolve("etcd-logs"))) {
       List<Entry> history = read(file);

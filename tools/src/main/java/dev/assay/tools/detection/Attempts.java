@@ -1,6 +1,6 @@
 package dev.assay.tools.detection;
 
-import dev.assay.lab.Trials;
+import dev.assay.batch.Trials;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

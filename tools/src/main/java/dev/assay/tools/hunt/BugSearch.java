@@ -1,11 +1,11 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.RunFindings;
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
-import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.tools.detection.Attempts;

@@ -1,18 +1,18 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.ResultFiles;
+import dev.assay.batch.Shard;
+import dev.assay.batch.Trials;
+import dev.assay.batch.merge.PartFile;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.ResultFiles;
-import dev.assay.lab.Shard;
-import dev.assay.lab.Trials;
-import dev.assay.lab.merge.PartFile;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
+import dev.assay.output.TerminalListener;
 import dev.assay.report.text.TerminalText;
 import dev.assay.testbed.SimulatorBackend;
 import dev.assay.testbed.bugs.SearchTarget;

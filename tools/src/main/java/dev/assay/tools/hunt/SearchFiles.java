@@ -1,11 +1,11 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.ResultFiles;
+import dev.assay.batch.merge.PartFile;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.Backend;
 import dev.assay.engine.Versions;
-import dev.assay.lab.ResultFiles;
-import dev.assay.lab.merge.PartFile;
 import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Status;
 import java.nio.file.Path;

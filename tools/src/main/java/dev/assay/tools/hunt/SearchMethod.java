@@ -1,13 +1,13 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.Capacity;
+import dev.assay.batch.PlannedRun;
+import dev.assay.batch.Trials;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.Backend;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.Capacity;
-import dev.assay.lab.PlannedRun;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.bugs.BugHosting;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.sim.FaultPlans;

@@ -1,14 +1,14 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.PlannedRun;
+import dev.assay.batch.RunFindings;
+import dev.assay.batch.Trials;
 import dev.assay.cluster.Capabilities;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.Backend;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.lab.PlannedRun;
-import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.tools.detection.Attempts;

@@ -1,8 +1,8 @@
 package dev.assay.tools.hunt;
 
+import dev.assay.batch.RunFindings;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.TimeRange;
-import dev.assay.lab.RunFindings;
 import dev.assay.testbed.bugs.BugScenario;
 import dev.assay.testbed.bugs.SearchTarget;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package dev.assay.tools.mutants;
 
+import dev.assay.batch.ResultFiles;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.ResultFiles;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;

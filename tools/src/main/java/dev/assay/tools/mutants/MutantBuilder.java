@@ -1,8 +1,8 @@
 package dev.assay.tools.mutants;
 
+import dev.assay.batch.Trials;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunFiles;
-import dev.assay.lab.Trials;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

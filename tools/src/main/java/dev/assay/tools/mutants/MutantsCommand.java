@@ -1,12 +1,12 @@
 package dev.assay.tools.mutants;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.Trials;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.assay.tools.mutants;
 
+import dev.assay.batch.ResultFiles;
 import dev.assay.core.run.OutputException;
-import dev.assay.lab.ResultFiles;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;

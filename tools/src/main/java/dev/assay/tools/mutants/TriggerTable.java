@@ -1,7 +1,7 @@
 package dev.assay.tools.mutants;
 
-import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.text.TerminalText;
+import dev.assay.search.trial.Purpose;
 import dev.assay.tools.detection.MarkdownTable;
 import dev.assay.tools.mutants.TriggerCounts.Replays;
 import dev.assay.tools.mutants.TriggerCounts.Yield;

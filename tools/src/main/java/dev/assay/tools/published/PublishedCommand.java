@@ -1,15 +1,15 @@
 package dev.assay.tools.published;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.ExploreProgress;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.TerminalListener;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.Trials;
-import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.output.ExitCode;
+import dev.assay.output.ExploreProgress;
+import dev.assay.output.Subcommand;
+import dev.assay.output.TerminalListener;
+import dev.assay.search.budget.Parallelism;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.assay.tools.published;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.lab.Trials;
 import dev.assay.tools.detection.Attempts;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.assay.tools.ring;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.testbed.RingRuns;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.assay.tools.ring;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.ring.view.View;
 import dev.assay.tools.ring.RingBench.Balance;
 import java.nio.file.Files;

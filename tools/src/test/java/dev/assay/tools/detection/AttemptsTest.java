@@ -2,7 +2,7 @@ package dev.assay.tools.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.lab.Trials;
+import dev.assay.batch.Trials;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.assay.tools.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.RunFindings;
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.SimulatorBackend;
 import dev.assay.testbed.bugs.BugScenario;
 import dev.assay.testbed.bugs.SearchTarget;

@@ -2,8 +2,8 @@ package dev.assay.tools.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.SimulatorBackend;
 import dev.assay.testbed.bugs.BugScenario;
 import dev.assay.testbed.bugs.SearchTarget;

@@ -3,12 +3,12 @@ package dev.assay.tools.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.assay.batch.PlannedRun;
+import dev.assay.batch.RunFindings;
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.PlannedRun;
-import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.assay.tools.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.lab.Trials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.lab.Trials;
 import dev.assay.tools.mutants.TriggerCounts.Replays;
 import dev.assay.tools.mutants.TriggerCounts.Yield;
 import java.io.IOException;

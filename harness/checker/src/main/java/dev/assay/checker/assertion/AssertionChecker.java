@@ -2,10 +2,10 @@ package dev.assay.checker.assertion;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.GapExcuses;
+import dev.assay.checker.run.RecordedFault;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;

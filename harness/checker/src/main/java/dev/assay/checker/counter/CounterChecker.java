@@ -8,7 +8,7 @@ import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.linear.UniqueCounter;
+import dev.assay.checker.linearizability.UniqueCounter;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;

@@ -1,13 +1,13 @@
 package dev.assay.checker.invariant;
 
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Voters;
 import dev.assay.checker.invariant.Positions.Sample;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

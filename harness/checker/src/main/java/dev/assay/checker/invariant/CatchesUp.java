@@ -1,9 +1,9 @@
 package dev.assay.checker.invariant;
 
-import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.GapExcuses;
+import dev.assay.checker.run.RecordedFault;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,6 @@ package dev.assay.checker.invariant;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -11,6 +9,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

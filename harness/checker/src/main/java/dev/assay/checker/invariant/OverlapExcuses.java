@@ -1,11 +1,11 @@
 package dev.assay.checker.invariant;
 
-import dev.assay.checker.exercise.RecordedFault;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.UnnoticedLosses;
+import dev.assay.checker.run.RecordedFault;
+import dev.assay.history.fault.FaultKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.exercise.FaultTally;
-import dev.assay.checker.exercise.MetGap;
+import dev.assay.checker.run.FaultTally;
+import dev.assay.checker.run.MetGap;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;

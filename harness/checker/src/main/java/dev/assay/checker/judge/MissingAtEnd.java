@@ -2,14 +2,13 @@ package dev.assay.checker.judge;
 
 import static dev.assay.checker.verdict.AnomalyNames.MISSING_AT_END;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.session.SessionOrderChecker;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.txn.TxnChecker;
@@ -18,6 +17,7 @@ import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
+import dev.assay.history.fault.FaultFields;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ final class MissingAtEnd {
   /** Under these, such a read counts only if the counterexample is about its key and node. */
   private static final Set<String> LAGGING =
       Stream.concat(
-              Stream.of(OrderChecker.SEQUENTIAL, SessionOrderChecker.NAME),
+              Stream.of(LinearizabilityChecker.SEQUENTIAL, SessionOrderChecker.NAME),
               TxnChecker.REPEATABLE_MODELS.stream().map(Consistency::word))
           .collect(Collectors.toUnmodifiableSet());
 
@@ -164,7 +164,7 @@ final class MissingAtEnd {
 
   /** The result's anomalies that are not just earlier signs of the missing writes. */
   private List<String> unexplained(Guarantee result, boolean shownIsExplained) {
-    if (result.details().get(OrderChecker.OTHER_KEYS) instanceof Map<?, ?> others) {
+    if (result.details().get(LinearizabilityChecker.OTHER_KEYS) instanceof Map<?, ?> others) {
       Set<String> keys = losses.stream().map(it -> it.read().key()).collect(Collectors.toSet());
       return others.entrySet().stream()
           .filter(it ->

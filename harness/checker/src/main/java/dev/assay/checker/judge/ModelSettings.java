@@ -1,10 +1,10 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.PlainValue;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.history.formats.Meaning;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,6 @@ package dev.assay.checker.judge;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.ReadHistory;
@@ -11,6 +10,7 @@ import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.history.formats.Meaning;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.exercise.FaultWindows;
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.ReadHistory;
+import dev.assay.checker.run.FaultWindows;
+import dev.assay.history.fault.FaultFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;

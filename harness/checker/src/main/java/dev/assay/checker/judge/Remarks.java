@@ -1,6 +1,5 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
@@ -13,6 +12,7 @@ import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.verdict.Finding;
+import dev.assay.history.formats.Meaning;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

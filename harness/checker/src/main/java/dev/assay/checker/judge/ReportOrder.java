@@ -1,7 +1,7 @@
 package dev.assay.checker.judge;
 
-import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.run.GapExcuses;
+import dev.assay.checker.run.MissedTraffic;
 import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;

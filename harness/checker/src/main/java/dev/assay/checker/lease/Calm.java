@@ -1,10 +1,10 @@
 package dev.assay.checker.lease;
 
-import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.run.GapExcuses;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;

@@ -2,13 +2,13 @@ package dev.assay.checker.lease;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.lease.LockStates.Hold;
+import dev.assay.checker.run.GapExcuses;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;

@@ -5,7 +5,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class Linearizability {
   public static <S, I, O> Guarantee check(
       S initial, Step<S, I, O> step, List<Call<I, O>> calls, Limits limits) {
     List<Call<I, O>> all = List.copyOf(calls);
-    return OrderChecker.linearizable(new StepModel<>(initial, step, all))
+    return LinearizabilityChecker.linearizable(new StepModel<>(initial, step, all))
         .check(history(all), limits)
         .getFirst();
   }

@@ -1,9 +1,9 @@
 package dev.assay.checker.verdict;
 
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.history.fault.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;

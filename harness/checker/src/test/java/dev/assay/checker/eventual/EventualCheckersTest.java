@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
@@ -14,6 +13,7 @@ import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.history.formats.Meaning;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;

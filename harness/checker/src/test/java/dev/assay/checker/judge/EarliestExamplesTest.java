@@ -6,7 +6,7 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.eventual.SetFullChecker;
 import dev.assay.checker.kafka.KafkaChecker;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Which of several violations a result shows, and what it says about the others. */
 class EarliestExamplesTest {
   private static final Checker REGISTER =
-      OrderChecker.linearizable(new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT));
+      LinearizabilityChecker.linearizable(new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT));
 
   private static final String OVERLAPPING_WRITES =
       """

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
+import dev.assay.checker.run.RunHistory;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;

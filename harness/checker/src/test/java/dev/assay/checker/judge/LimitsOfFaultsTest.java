@@ -3,10 +3,10 @@ package dev.assay.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.GapExcuses;
+import dev.assay.checker.run.RunHistory;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;

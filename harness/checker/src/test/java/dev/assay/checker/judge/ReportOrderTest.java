@@ -3,9 +3,9 @@ package dev.assay.checker.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.run.RunHistory;
 import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;

@@ -12,7 +12,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Orders;
 import dev.assay.checker.play.Recording;
@@ -48,7 +48,10 @@ class ModelsTest {
   }
 
   private Verdict judge(Model<?, ?> model) {
-    return OrderChecker.linearizable(model).check(entries, Limits.DEFAULT).getFirst().verdict();
+    return LinearizabilityChecker.linearizable(model)
+        .check(entries, Limits.DEFAULT)
+        .getFirst()
+        .verdict();
   }
 
   private void is(Verdict verdict, Model<?, ?> model) {
@@ -170,7 +173,7 @@ class ModelsTest {
   void aReadOfASetWithAnElementTwiceIsImpossible() {
     then(0, "add", 1L, 1L).then(0, "add", 2L, 2L).then(1, "read", null, List.of(1L, 1L));
     assertThat(
-            OrderChecker.linearizable(new SetModel())
+            LinearizabilityChecker.linearizable(new SetModel())
                 .check(entries, Limits.DEFAULT)
                 .getFirst()
                 .reason())
@@ -266,7 +269,7 @@ class ModelsTest {
   }
 
   private <S, C> void agrees(Model<S, C> model, Function<Random, Drawn> draw, Runnable begin) {
-    Checker checker = OrderChecker.linearizable(model);
+    Checker checker = LinearizabilityChecker.linearizable(model);
     int valid = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
       entries.clear();
@@ -288,7 +291,10 @@ class ModelsTest {
       if (judged.verdict() == Verdict.INVALID) {
         List<Entry> shown = Recording.renumbered(judged.evidence());
         assertThat(
-                OrderChecker.linearizable(model).check(shown, Limits.DEFAULT).getFirst().verdict())
+                LinearizabilityChecker.linearizable(model)
+                    .check(shown, Limits.DEFAULT)
+                    .getFirst()
+                    .verdict())
             .as("%s, seed %d, what is shown: %s", model, seed, shown)
             .isEqualTo(Verdict.INVALID);
       }

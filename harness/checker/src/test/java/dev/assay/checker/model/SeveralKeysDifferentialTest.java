@@ -9,7 +9,7 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Orders;
 import dev.assay.checker.play.RandomPlay;
@@ -151,7 +151,7 @@ class SeveralKeysDifferentialTest {
       BiFunction<T, OperationRecord, @Nullable T> step,
       int[] counts) {
     boolean expected = Orders.explain(Operations.ofClients(plain), nothing, step);
-    assertThat(OrderChecker.linearizable(model).check(told, LIMITS).getFirst().verdict())
+    assertThat(LinearizabilityChecker.linearizable(model).check(told, LIMITS).getFirst().verdict())
         .as("%s", Recording.text(plain))
         .isEqualTo(Orders.verdict(model, Operations.ofClients(told), expected));
     counts[expected ? 0 : 1]++;

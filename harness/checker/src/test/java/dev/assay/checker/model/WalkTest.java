@@ -2,12 +2,12 @@ package dev.assay.checker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.generate.GeneratedModel;
-import dev.assay.checker.generate.HistoryGenerator;
-import dev.assay.checker.generate.HistorySettings;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.generate.GeneratedModel;
+import dev.assay.generate.HistoryGenerator;
+import dev.assay.generate.HistorySettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

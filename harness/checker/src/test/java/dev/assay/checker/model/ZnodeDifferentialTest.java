@@ -7,7 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Orders;
 import dev.assay.checker.play.RandomPlay;
@@ -174,7 +174,10 @@ class ZnodeDifferentialTest {
       Map<String, Node> nothing = Map.of();
       boolean explained = Orders.explain(operations, nothing, ZnodeDifferentialTest::step);
       Verdict verdict =
-          OrderChecker.linearizable(new ZnodeModel()).check(history, LIMITS).getFirst().verdict();
+          LinearizabilityChecker.linearizable(new ZnodeModel())
+              .check(history, LIMITS)
+              .getFirst()
+              .verdict();
       assertThat(verdict)
           .as("%s", Recording.text(history))
           .isEqualTo(Orders.verdict(new ZnodeModel(), operations, explained));

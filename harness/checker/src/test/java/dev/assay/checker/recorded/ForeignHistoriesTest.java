@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.bank.BankChecker;
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.KeyValueModel;
 import dev.assay.checker.model.NilReads;
@@ -16,6 +14,8 @@ import dev.assay.checker.model.RegisterModel;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.txn.TxnChecker;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ForeignHistoriesTest {
   private static final Checker REGISTER =
-      OrderChecker.linearizable(new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT));
+      LinearizabilityChecker.linearizable(new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT));
 
   /** Tabs or blanks; a read that failed without a value; outcomes that are unknown, or not told. */
   private static final String JEPSEN_LOG =
@@ -142,7 +142,7 @@ class ForeignHistoriesTest {
   })
   void aKeyValueStoreOfPorcupine(String last, String verdict) throws IOException {
     judge(
-        OrderChecker.linearizable(new KeyValueModel()),
+        LinearizabilityChecker.linearizable(new KeyValueModel()),
         KEY_VALUE,
         HistoryFormat.KV_EDN,
         last,

@@ -1,7 +1,7 @@
 package dev.assay.cli.backup;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package dev.assay.cli.bugs;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
 import java.io.PrintStream;

@@ -1,10 +1,6 @@
 package dev.assay.cli.check;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.Meaning;
-import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
@@ -14,16 +10,11 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.Remarks;
 import dev.assay.checker.judge.ReportOrder;
-import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.linearizability.LinearizabilityChecker;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Screen;
-import dev.assay.cli.output.StatusLine;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.engine.Interruption;
@@ -32,6 +23,15 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
+import dev.assay.history.formats.Meaning;
+import dev.assay.history.formats.RecordedHistory;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Screen;
+import dev.assay.output.StatusLine;
+import dev.assay.output.Subcommand;
+import dev.assay.output.VerdictText;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.history.RecordedInput;
 import dev.assay.report.history.ReportInput;
@@ -112,8 +112,9 @@ public final class CheckCommand extends Subcommand.WithJson {
   record Keys(long invalid, long unchecked) {
     static Optional<Keys> of(Judgement judgement) {
       for (Guarantee each : judgement.guarantees()) {
-        if (each.details().get(OrderChecker.KEYS_INVALID) instanceof Long invalid
-            && each.details().get(OrderChecker.KEYS_UNCHECKED) instanceof Long unchecked) {
+        if (each.details().get(LinearizabilityChecker.KEYS_INVALID) instanceof Long invalid
+            && each.details().get(LinearizabilityChecker.KEYS_UNCHECKED)
+                instanceof Long unchecked) {
           return Optional.of(new Keys(invalid, unchecked));
         }
       }

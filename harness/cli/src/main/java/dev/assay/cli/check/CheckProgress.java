@@ -1,8 +1,8 @@
 package dev.assay.cli.check;
 
 import dev.assay.checker.Limits;
-import dev.assay.cli.output.StatusLine;
 import dev.assay.engine.Stopwatch;
+import dev.assay.output.StatusLine;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

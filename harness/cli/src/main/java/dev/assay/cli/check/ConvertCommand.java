@@ -1,14 +1,14 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.Independent;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.HistoryException;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.NoInputException;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
+import dev.assay.history.formats.Independent;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,5 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.Independent;
-import dev.assay.checker.formats.Meaning;
-import dev.assay.checker.formats.RecordedHistory;
-import dev.assay.checker.formats.TextInput;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -17,6 +12,11 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.PrefixSchedule;
 import dev.assay.engine.Stopwatch;
+import dev.assay.history.formats.HistoryFormat;
+import dev.assay.history.formats.Independent;
+import dev.assay.history.formats.Meaning;
+import dev.assay.history.formats.RecordedHistory;
+import dev.assay.history.formats.TextInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Events;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
+import dev.assay.history.formats.HistoryFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

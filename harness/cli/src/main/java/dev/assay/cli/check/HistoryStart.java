@@ -1,7 +1,5 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntrySource;
@@ -12,6 +10,8 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.revision.RevisionChecker;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

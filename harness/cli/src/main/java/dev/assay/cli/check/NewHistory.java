@@ -1,14 +1,14 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.EntrySink;
-import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NewFile;
 import dev.assay.engine.UsageException;
+import dev.assay.history.formats.EntrySink;
+import dev.assay.history.formats.HistoryFormat;
+import dev.assay.history.formats.HistorySinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,7 +1,5 @@
 package dev.assay.cli.check;
 
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -9,6 +7,8 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.ReadHistory;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

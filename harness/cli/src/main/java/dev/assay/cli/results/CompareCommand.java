@@ -1,10 +1,10 @@
 package dev.assay.cli.results;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.report.results.ComparePage;
 import dev.assay.report.results.Comparison;
 import java.io.IOException;

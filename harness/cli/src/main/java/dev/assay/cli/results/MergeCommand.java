@@ -1,9 +1,9 @@
 package dev.assay.cli.results;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
+import dev.assay.batch.merge.PartFile;
 import dev.assay.core.run.OutputException;
-import dev.assay.lab.merge.PartFile;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.report.suite.MergedFiles;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;

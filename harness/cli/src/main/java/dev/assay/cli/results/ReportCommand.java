@@ -1,11 +1,11 @@
 package dev.assay.cli.results;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.VerdictText;
 import dev.assay.engine.ResultsIndex;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.define.RecordedRun;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
+import dev.assay.output.VerdictText;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package dev.assay.cli.results;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
+import dev.assay.batch.serve.ResultsServer;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.serve.ResultsServer;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.assay.cli.ring;
 
-import dev.assay.cli.output.ExitCode;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
 import dev.assay.ring.admin.RingAdministration;
 import dev.assay.ring.request.OwnRequests;
 import dev.assay.ring.view.Ensemble;

@@ -2,12 +2,12 @@ package dev.assay.cli.ring;
 
 import static dev.assay.engine.UsageException.refuse;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.TextFile;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.ring.admin.RingAdministration;
 import dev.assay.ring.view.Ensemble;
 import dev.assay.ring.view.Movement;

@@ -1,9 +1,9 @@
 package dev.assay.cli.ring;
 
-import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
 import dev.assay.ring.admin.RingAdministration;
 import dev.assay.ring.router.Router;
 import dev.assay.ring.router.RouterSettings;

@@ -1,7 +1,5 @@
 package dev.assay.cli.run;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.cluster.ssh.Hosts;
@@ -13,6 +11,8 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Doctor;
 import dev.assay.engine.system.Doctor.Faults;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.assay.cli.run;
 
+import dev.assay.batch.Capacity;
+import dev.assay.batch.Trials;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.Backend;
@@ -14,12 +14,12 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.Replay;
-import dev.assay.lab.Capacity;
-import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ArchivedFinding;
-import dev.assay.lab.shrink.NearbySearch;
+import dev.assay.output.ExitCode;
+import dev.assay.output.VerdictText;
 import dev.assay.report.text.TerminalText;
 import dev.assay.report.text.Wording;
+import dev.assay.shrink.ArchivedFinding;
+import dev.assay.shrink.NearbySearch;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.assay.cli.run;
 
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.engine.UsageException;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,7 @@
 package dev.assay.cli.run;
 
+import dev.assay.batch.Waivers;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.TerminalListener;
-import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.StartDate;
@@ -23,9 +20,12 @@ import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
-import dev.assay.lab.Waivers;
-import dev.assay.lab.shrink.ArchivedFinding;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
+import dev.assay.output.TerminalListener;
+import dev.assay.output.VerdictText;
 import dev.assay.report.text.TerminalText;
+import dev.assay.shrink.ArchivedFinding;
 import dev.assay.testbed.RingRuns;
 import java.io.IOException;
 import java.math.BigDecimal;

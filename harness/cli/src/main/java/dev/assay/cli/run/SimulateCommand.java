@@ -1,17 +1,17 @@
 package dev.assay.cli.run;
 
+import dev.assay.batch.Capacity;
+import dev.assay.batch.Shard;
+import dev.assay.batch.Trials;
 import dev.assay.checker.history.Nil;
-import dev.assay.cli.output.ExitCode;
-import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.VerdictText;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.Capacity;
-import dev.assay.lab.Shard;
-import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.Shrunk;
+import dev.assay.output.ExitCode;
+import dev.assay.output.Subcommand;
+import dev.assay.output.VerdictText;
+import dev.assay.shrink.Shrunk;
 import dev.assay.testbed.RingRuns;
 import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.sim.SeedSearch;

@@ -1,10 +1,10 @@
 package dev.assay.cli.run;
 
-import dev.assay.cli.output.Screen;
-import dev.assay.cli.output.TerminalListener;
+import dev.assay.batch.Trials;
 import dev.assay.engine.DataLimit;
-import dev.assay.lab.Trials;
-import dev.assay.lab.suite.SuiteRun;
+import dev.assay.output.Screen;
+import dev.assay.output.TerminalListener;
+import dev.assay.suite.SuiteRun;
 import java.util.HashSet;
 import java.util.Set;
 

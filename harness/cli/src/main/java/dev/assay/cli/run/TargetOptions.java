@@ -1,5 +1,6 @@
 package dev.assay.cli.run;
 
+import dev.assay.batch.Capacity;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -8,7 +9,6 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.RunOption;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.lab.Capacity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.assay.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

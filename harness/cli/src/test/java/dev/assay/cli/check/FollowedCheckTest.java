@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Events;
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.assay.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.generate.GeneratedModel;
-import dev.assay.checker.generate.GeneratedWorkload;
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.generate.GeneratedModel;
+import dev.assay.generate.GeneratedWorkload;
+import dev.assay.output.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

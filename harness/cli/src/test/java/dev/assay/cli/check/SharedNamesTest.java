@@ -2,15 +2,15 @@ package dev.assay.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.generate.GeneratedModel;
-import dev.assay.checker.generate.GeneratedWorkload;
-import dev.assay.checker.generate.HistoryGenerator;
-import dev.assay.checker.generate.HistorySettings;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.cli.compatibility.AssayCall;
+import dev.assay.generate.GeneratedModel;
+import dev.assay.generate.GeneratedWorkload;
+import dev.assay.generate.HistoryGenerator;
+import dev.assay.generate.HistorySettings;
 import dev.assay.workloads.Workloads;
 import java.nio.file.Files;
 import java.nio.file.Path;

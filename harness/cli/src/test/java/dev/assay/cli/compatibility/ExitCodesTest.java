@@ -66,7 +66,7 @@ final class ExitCodesTest {
   }
 
   private static int constant(String name) throws ReflectiveOperationException {
-    var field = Class.forName("dev.assay.cli.output.ExitCode").getDeclaredField(name);
+    var field = Class.forName("dev.assay.output.ExitCode").getDeclaredField(name);
     field.setAccessible(true);
     return field.getInt(null);
   }

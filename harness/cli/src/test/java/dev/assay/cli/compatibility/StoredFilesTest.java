@@ -3,14 +3,14 @@ package dev.assay.cli.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.assay.checker.formats.HistoryFiles;
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
+import dev.assay.history.formats.HistoryFiles;
+import dev.assay.history.formats.HistoryFormat;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.assay.cli.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.Shard;
+import dev.assay.batch.merge.PartFile;
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
 import dev.assay.core.run.PastedCommand;
-import dev.assay.lab.Shard;
-import dev.assay.lab.merge.PartFile;
+import dev.assay.output.ExitCode;
 import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.Status;

@@ -3,7 +3,7 @@ package dev.assay.cli.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
+import dev.assay.output.ExitCode;
 import dev.assay.server.runtime.ServerConfig;
 import dev.assay.server.runtime.ServerProcess;
 import java.io.ByteArrayOutputStream;

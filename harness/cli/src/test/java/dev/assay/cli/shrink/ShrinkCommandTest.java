@@ -3,9 +3,9 @@ package dev.assay.cli.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.Main;
-import dev.assay.cli.output.ExitCode;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.output.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.assay.cluster.client;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.ProgramClock;
@@ -11,6 +10,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.ClientSite;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.history.fault.FaultKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.assay.cluster.clock;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.MonotonicClock;
@@ -14,6 +12,8 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.system.Abilities;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.assay.cluster.disk;
 
 import static dev.assay.cluster.fault.EvidenceText.millis;
 
-import dev.assay.checker.fault.Parameters;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.Excuses;
@@ -15,6 +14,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.assay.cluster.disk;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.assay.checker.fault.Parameters;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.DataFolder;
 import dev.assay.cluster.fault.FaultFamily;
@@ -12,6 +11,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.RunFiles;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

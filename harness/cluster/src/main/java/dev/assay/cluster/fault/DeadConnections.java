@@ -1,11 +1,11 @@
 package dev.assay.cluster.fault;
 
-import dev.assay.checker.fault.DeadConnection;
 import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.history.fault.DeadConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.assay.cluster.fault;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -11,6 +10,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.MaintenanceAction.Member;
 import dev.assay.core.spi.MaintenanceAction.Request;
+import dev.assay.history.fault.ActionNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

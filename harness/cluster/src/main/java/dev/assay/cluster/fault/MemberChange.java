@@ -1,10 +1,10 @@
 package dev.assay.cluster.fault;
 
-import dev.assay.checker.exercise.Joins;
-import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.run.Joins;
 import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.history.fault.FaultFields;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.assay.cluster.ssh;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
@@ -21,6 +20,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
+import dev.assay.history.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

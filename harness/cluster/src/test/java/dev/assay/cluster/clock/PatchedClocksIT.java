@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.Program;
@@ -18,6 +17,7 @@ import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.assay.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.history.fault.FaultFields;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

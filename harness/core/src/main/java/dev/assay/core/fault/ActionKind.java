@@ -1,6 +1,6 @@
 package dev.assay.core.fault;
 
-import dev.assay.checker.fault.FaultKind;
+import dev.assay.history.fault.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.assay.core.fault;
 
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.Links;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.Links;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.assay.core.fault;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.history.fault.FaultFields;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.assay.core.fault;
 
-import dev.assay.checker.fault.QualifiedName;
+import dev.assay.history.fault.QualifiedName;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.assay.core.plan;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.core.steer.CueWaits;
 import dev.assay.core.steer.Mix;
+import dev.assay.history.fault.FaultFields;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.assay.core.plan;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.view.ClientView;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

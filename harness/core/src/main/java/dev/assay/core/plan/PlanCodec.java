@@ -1,14 +1,14 @@
 package dev.assay.core.plan;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Condition.Place;
 import dev.assay.core.plan.Condition.Spelling;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

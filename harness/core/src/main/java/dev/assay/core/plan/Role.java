@@ -1,7 +1,7 @@
 package dev.assay.core.plan;
 
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.history.fault.QualifiedName;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.assay.core.run;
 
-import dev.assay.checker.exercise.ErrorWords;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.ExitReport;
+import dev.assay.checker.run.ErrorWords;
 import dev.assay.core.run.SecretMask.Strength;
 import java.util.LinkedHashMap;
 import java.util.List;

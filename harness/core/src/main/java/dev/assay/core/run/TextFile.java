@@ -1,6 +1,6 @@
 package dev.assay.core.run;
 
-import dev.assay.checker.formats.TextInput;
+import dev.assay.history.formats.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.FailoverCoverage;
-import dev.assay.checker.exercise.FailoverCoverage.Removal;
-import dev.assay.checker.exercise.MissedTraffic;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FailoverCoverage;
+import dev.assay.checker.run.FailoverCoverage.Removal;
+import dev.assay.checker.run.MissedTraffic;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.FailoverFaults;
@@ -16,6 +15,7 @@ import dev.assay.core.plan.Scene;
 import dev.assay.core.plan.Step;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

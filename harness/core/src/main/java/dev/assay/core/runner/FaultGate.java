@@ -1,13 +1,13 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.FailoverCoverage;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FailoverCoverage;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Step;
 import dev.assay.core.spi.Driver;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

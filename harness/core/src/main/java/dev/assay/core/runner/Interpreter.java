@@ -1,6 +1,5 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -22,6 +21,7 @@ import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.steer.Steering;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultFields;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,11 +1,9 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.ScheduleStep;
-import dev.assay.checker.fault.DeadConnection;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.ScheduleStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.machine.Machine;
@@ -24,6 +22,8 @@ import dev.assay.core.steer.ClientSteering;
 import dev.assay.core.steer.Steering;
 import dev.assay.core.view.ClientView;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.DeadConnection;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

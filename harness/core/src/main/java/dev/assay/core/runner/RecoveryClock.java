@@ -1,11 +1,11 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.FaultWindows;
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FaultWindows;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.ErrorCounts;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.ErrorCounts;
 import dev.assay.core.view.ClusterView;
 import java.util.Map;
 

@@ -1,14 +1,14 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.exercise.FaultWindows;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.run.FaultWindows;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

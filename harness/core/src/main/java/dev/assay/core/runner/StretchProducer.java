@@ -1,6 +1,5 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.PlannedFault;
@@ -15,6 +14,7 @@ import dev.assay.core.steer.CueWaits;
 import dev.assay.core.steer.Steering;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Pace;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

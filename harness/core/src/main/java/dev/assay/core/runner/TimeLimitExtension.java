@@ -1,10 +1,10 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.plan.Fault;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

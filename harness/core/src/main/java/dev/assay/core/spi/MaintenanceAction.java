@@ -1,7 +1,7 @@
 package dev.assay.core.spi;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.history.fault.ActionNames;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package dev.assay.core.spi;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.history.fault.FaultKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

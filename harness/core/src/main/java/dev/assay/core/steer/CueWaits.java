@@ -2,10 +2,10 @@ package dev.assay.core.steer;
 
 import static dev.assay.core.steer.Steering.MILLI;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Activity;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.view.Pace;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -1,7 +1,7 @@
 package dev.assay.core.steer;
 
-import dev.assay.checker.fault.DeadConnection;
 import dev.assay.core.view.Reachability;
+import dev.assay.history.fault.DeadConnection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -1,10 +1,10 @@
 package dev.assay.core.steer;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
+import dev.assay.history.fault.FaultKind;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,5 @@
 package dev.assay.core.system;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.fault.ActionKind;
@@ -9,6 +8,7 @@ import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.Violation;
+import dev.assay.history.fault.FaultKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.assay.core.view;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

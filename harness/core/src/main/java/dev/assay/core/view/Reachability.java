@@ -1,10 +1,10 @@
 package dev.assay.core.view;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.Traffic;
+import dev.assay.history.fault.FaultKind;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package dev.assay.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultFields;
+import dev.assay.history.fault.FaultFields;
 import org.junit.jupiter.api.Test;
 
 final class CueTest {

@@ -4,7 +4,6 @@ import static dev.assay.core.runner.World.MILLI;
 import static dev.assay.core.runner.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -14,6 +13,7 @@ import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

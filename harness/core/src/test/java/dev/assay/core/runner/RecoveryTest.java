@@ -7,8 +7,8 @@ import static dev.assay.core.spi.Operation.SET_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
-import dev.assay.checker.exercise.RecoveryChecker;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.run.RecoveryChecker;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static dev.assay.core.runner.World.MILLI;
 import static dev.assay.core.runner.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.view.ClusterView;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,6 @@
 package dev.assay.core.steer;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -25,6 +24,7 @@ import dev.assay.core.spi.Workload;
 import dev.assay.core.spi.Workload.Ability;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
+import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.assay.core.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.FaultReport;
+import dev.assay.history.fault.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,12 +1,12 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.Backend;
 import dev.assay.engine.StretchDecision;
 import dev.assay.engine.StretchDecision.Origin;
+import dev.assay.history.fault.ActionNames;
 import dev.assay.nemesis.FaultFit;
 import java.util.List;
 

@@ -1,7 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -9,6 +7,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.run.HistorySink;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.NemesisEntry;
 import dev.assay.report.history.RunProgress;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
@@ -27,6 +26,7 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
+import dev.assay.checker.run.MissedTraffic;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ClientSite;

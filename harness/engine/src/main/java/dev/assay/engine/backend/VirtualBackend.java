@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
@@ -8,6 +7,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.invariant.ClaimedInvariants;
+import dev.assay.checker.run.GapExcuses;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;

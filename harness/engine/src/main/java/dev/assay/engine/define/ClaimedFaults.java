@@ -1,11 +1,11 @@
 package dev.assay.engine.define;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.backend.Backends;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;

@@ -1,12 +1,12 @@
 package dev.assay.engine.define;
 
-import dev.assay.checker.exercise.FaultStrike;
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.run.FaultStrike;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;

@@ -12,7 +12,6 @@ import static dev.assay.engine.UsageException.refuse;
 import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
@@ -37,6 +36,7 @@ import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;

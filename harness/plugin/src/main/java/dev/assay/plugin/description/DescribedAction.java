@@ -1,8 +1,8 @@
 package dev.assay.plugin.description;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.history.fault.ActionNames;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

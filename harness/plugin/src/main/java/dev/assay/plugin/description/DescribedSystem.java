@@ -1,6 +1,5 @@
 package dev.assay.plugin.description;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
@@ -13,6 +12,7 @@ import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.plugin.program.Greeting;
 import java.util.List;
 import java.util.Map;

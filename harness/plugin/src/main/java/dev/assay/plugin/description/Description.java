@@ -1,8 +1,5 @@
 package dev.assay.plugin.description;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
@@ -11,6 +8,9 @@ import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.FaultNames;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;

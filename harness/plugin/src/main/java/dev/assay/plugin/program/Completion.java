@@ -1,7 +1,7 @@
 package dev.assay.plugin.program;
 
-import dev.assay.checker.exercise.ErrorWords;
 import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.run.ErrorWords;
 import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.util.LinkedHashMap;

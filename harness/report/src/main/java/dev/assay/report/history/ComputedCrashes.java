@@ -1,11 +1,11 @@
 package dev.assay.report.history;
 
-import dev.assay.checker.exercise.RecordedFault;
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.RecordedFault;
+import dev.assay.history.fault.FaultFields;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.assay.report.history;
 
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
@@ -8,6 +7,7 @@ import dev.assay.checker.history.Voters;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.invariant.RoleAnswer;
 import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.report.text.Wording;
 
 /** Describes a history's event, without its time and its actor. */

@@ -1,12 +1,12 @@
 package dev.assay.report.history;
 
-import dev.assay.checker.exercise.FaultWindows;
-import dev.assay.checker.exercise.RecordedFault;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.run.FaultWindows;
+import dev.assay.checker.run.RecordedFault;
 import dev.assay.checker.verdict.Words;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package dev.assay.report.history;
 
-import dev.assay.checker.exercise.FaultTally;
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.ReportOrder;
+import dev.assay.checker.run.FaultTally;
+import dev.assay.checker.run.StretchPace;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;

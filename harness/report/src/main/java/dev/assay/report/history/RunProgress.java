@@ -1,12 +1,12 @@
 package dev.assay.report.history;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OpenOperations;
 import dev.assay.checker.verdict.Words;
+import dev.assay.history.fault.FaultFields;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.assay.report.page;
 
-import dev.assay.checker.exercise.FaultStrike;
+import dev.assay.checker.run.FaultStrike;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.text.Wording;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.exercise.CircumstanceFinder;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -9,6 +8,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.run.CircumstanceFinder;
 import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.RunFiles;

@@ -1,9 +1,9 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.exercise.Joins;
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.run.Joins;
 import dev.assay.checker.verdict.Words;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.suite.SearchSummary.Reached;
 import dev.assay.report.text.Wording;

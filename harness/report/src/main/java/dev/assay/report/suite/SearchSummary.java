@@ -2,9 +2,9 @@ package dev.assay.report.suite;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.history.fault.ActionNames;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.report.text.Wording;
 import java.util.Collections;
 import java.util.List;

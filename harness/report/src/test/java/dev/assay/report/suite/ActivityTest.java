@@ -3,10 +3,10 @@ package dev.assay.report.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.assertion.Assertion;
-import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.run.Joins;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.Lines;
 import java.io.IOException;

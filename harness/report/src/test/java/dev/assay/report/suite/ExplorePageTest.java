@@ -2,8 +2,8 @@ package dev.assay.report.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.RunFiles;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.Samples;
 import dev.assay.report.suite.SearchSummary.End;

@@ -1,10 +1,10 @@
 package dev.assay.testbed.bugs;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.WrittenPlan;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.testbed.RingRuns;
 import dev.assay.testbed.SimulatorBackend;

@@ -1,11 +1,11 @@
 package dev.assay.testbed.sim;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.WrittenPlan;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.ClientFaultDraws;
 import dev.assay.nemesis.RandomPlan;
 import dev.assay.simulator.SimCluster;

@@ -1,12 +1,12 @@
 package dev.assay.testbed.sim;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.WrittenPlan;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.Ensemble;
 import dev.assay.simulator.SimCluster;

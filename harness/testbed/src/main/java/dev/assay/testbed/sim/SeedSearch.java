@@ -1,5 +1,7 @@
 package dev.assay.testbed.sim;
 
+import dev.assay.batch.Shard;
+import dev.assay.batch.merge.PartFile;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
@@ -10,8 +12,6 @@ import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.define.TestSetup;
-import dev.assay.lab.Shard;
-import dev.assay.lab.merge.PartFile;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Stretches;

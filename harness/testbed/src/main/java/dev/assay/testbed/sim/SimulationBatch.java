@@ -1,11 +1,11 @@
 package dev.assay.testbed.sim;
 
+import dev.assay.batch.Capacity;
+import dev.assay.batch.RunFindings;
+import dev.assay.batch.Trials;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.lab.Capacity;
-import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.simulator.MemberChanges;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,6 @@ package dev.assay.testbed.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
@@ -12,6 +11,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.Stretches;
 import java.io.IOException;
 import java.nio.file.Files;

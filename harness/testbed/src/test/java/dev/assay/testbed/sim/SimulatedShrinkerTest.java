@@ -3,9 +3,9 @@ package dev.assay.testbed.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.assay.batch.Trials;
 import dev.assay.core.run.RunSpec;
-import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ShrinkCandidate;
+import dev.assay.shrink.ShrinkCandidate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,7 @@ package dev.assay.testbed.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.Parameters;
+import dev.assay.batch.Trials;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
@@ -18,9 +17,10 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ShrinkCandidate;
-import dev.assay.lab.shrink.Shrunk;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.Parameters;
+import dev.assay.shrink.ShrinkCandidate;
+import dev.assay.shrink.Shrunk;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Words;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
@@ -11,6 +10,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.Seed;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.virtual.kernel.Guest;
 import dev.assay.virtual.kernel.GuestClock;
 import dev.assay.virtual.kernel.Job;

@@ -1,7 +1,5 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
@@ -10,6 +8,8 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.system.Abilities;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.Parameters;
 import dev.assay.virtual.kernel.GuestClock;
 import java.io.IOException;
 import java.time.Duration;

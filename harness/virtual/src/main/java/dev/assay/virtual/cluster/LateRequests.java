@@ -1,6 +1,5 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.checker.fault.FaultFields;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.fault.EvidenceText;
@@ -9,6 +8,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.history.fault.FaultFields;
 import dev.assay.virtual.net.Address;
 import dev.assay.virtual.net.HeldRequest;
 import dev.assay.virtual.net.Network;

@@ -1,12 +1,12 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.checker.fault.HeldCalls;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.history.fault.HeldCalls;
 import dev.assay.virtual.kernel.Guest;
 import dev.assay.virtual.kernel.ThreadHold;
 import java.io.IOException;

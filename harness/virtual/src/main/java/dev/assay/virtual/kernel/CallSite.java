@@ -1,6 +1,6 @@
 package dev.assay.virtual.kernel;
 
-import dev.assay.checker.fault.HeldCalls;
+import dev.assay.history.fault.HeldCalls;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Sys;

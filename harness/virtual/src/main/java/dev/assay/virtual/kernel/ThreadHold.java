@@ -1,7 +1,7 @@
 package dev.assay.virtual.kernel;
 
-import dev.assay.checker.fault.HeldCalls;
 import dev.assay.cluster.linux.GoProgram;
+import dev.assay.history.fault.HeldCalls;
 import dev.assay.virtual.linux.ProcStatus;
 import dev.assay.virtual.linux.Sys;
 import java.io.IOException;

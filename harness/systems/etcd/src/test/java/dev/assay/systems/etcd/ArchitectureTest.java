@@ -29,6 +29,7 @@ final class ArchitectureTest {
                     resideInAnyPackage(
                         "dev.assay.systems.etcd..",
                         "dev.assay.core..",
+                        "dev.assay.history..",
                         "dev.assay.checker..",
                         "dev.assay.plugin",
                         "dev.assay.plugin.clients")))

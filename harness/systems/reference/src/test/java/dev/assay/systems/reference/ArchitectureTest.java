@@ -30,6 +30,7 @@ final class ArchitectureTest {
                         "dev.assay.systems.reference..",
                         "dev.assay.systems.zookeeper.client..",
                         "dev.assay.core..",
+                        "dev.assay.history..",
                         "dev.assay.checker..")))
         .check(classes);
   }

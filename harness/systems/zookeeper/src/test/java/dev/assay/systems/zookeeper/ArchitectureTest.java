@@ -29,6 +29,7 @@ final class ArchitectureTest {
                     resideInAnyPackage(
                         "dev.assay.systems.zookeeper..",
                         "dev.assay.core..",
+                        "dev.assay.history..",
                         "dev.assay.checker..")))
         .check(classes);
   }

@@ -1,9 +1,0 @@
-/**
- * Turns runs into findings. {@code TrialVerdict} reads a run, {@code Findings} groups the
- * violations and proposes their replays and their shrinking, and {@code Avoidance} steers later
- * trials away from them.
- */
-@NullMarked
-package dev.assay.lab.explore.finding;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The results that each shard of a command writes, and their merge into one. */
-@NullMarked
-package dev.assay.lab.merge;
-
-import org.jspecify.annotations.NullMarked;

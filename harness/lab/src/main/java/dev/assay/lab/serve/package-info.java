@@ -1,5 +1,0 @@
-/** The server behind {@code assay serve}: a folder of results, for a browser on this machine. */
-@NullMarked
-package dev.assay.lab.serve;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of what runs many runs. */
-@NullMarked
-package dev.assay.lab;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Code that all commands share: their base class, exit codes, the terminal, and the log. */
-@NullMarked
-package dev.assay.cli.output;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.assay.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.nemesis.FaultFit;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class SuiteCaseTest {
+  private static final List<String> WORKLOADS = List.of("set", "lock", "register");
+
+  private static SuiteRequest request(long seed, int seeds, String... faults) {
+    Set<ActionKind> actions =
+        Set.of(ActionKind.CUT, ActionKind.KILL, ActionKind.PAUSE, ActionKind.DATAGRAMS);
+    return new SuiteRequest(
+        Profile.QUICK,
+        Requests.base("process", 8_000).withSeed(seed),
+        List.of(Requests.tested("reference", actions)),
+        WORKLOADS,
+        List.of(faults),
+        seeds,
+        new FaultFit(FaultPolicy.DEFAULT, false));
+  }
+
+  private static List<SuiteCase> cases(SuiteRequest request) {
+    return SuiteCase.of(request, SuitePlan.of(request));
+  }
+
+  private static List<String> names(SuiteRequest request) {
+    return cases(request).stream().map(SuiteCase::name).toList();
+  }
+
+  @Test
+  void namesAreUniqueAndDoNotDependOnTheSeed() {
+    assertThat(names(request(1, 2)))
+        .doesNotHaveDuplicates()
+        .contains("register on reference, mixed", "register on reference, mixed #2")
+        .containsExactlyInAnyOrderElementsOf(names(request(2, 2)));
+  }
+
+  @Test
+  void theSeedOrdersAnOpenPlanBehindItsRunWithStretches() {
+    assertThat(names(request(1, 1)))
+        .startsWith("register on reference, mixed")
+        .isEqualTo(names(request(1, 1)))
+        .isNotEqualTo(names(request(2, 1)));
+  }
+
+  @Test
+  void eachWorkloadRunsOnceBeforeAnyRunsTwice() {
+    assertThat(cases(request(1, 1)).subList(0, 3))
+        .extracting(SuiteCase::subject)
+        .containsExactlyInAnyOrder(
+            "set on reference", "lock on reference", "register on reference");
+  }
+
+  @Test
+  void theFirstRunsCoverTheEssentialFaultsWhateverTheSeed() {
+    for (long seed = 0; seed < 20; seed++) {
+      SuiteRequest open = request(seed, 1);
+      var brief =
+          new SuiteRequest(
+              open.profile(),
+              open.base(),
+              open.systems(),
+              List.of("set"),
+              List.of(),
+              1,
+              FaultFit.NONE);
+      assertThat(cases(brief)).hasSizeGreaterThan(3);
+      assertThat(cases(brief).subList(0, 3).stream().flatMap(it -> it.essential().stream()))
+          .as("seed %d", seed)
+          .contains("kill", "partition", "pause");
+    }
+  }
+
+  @Test
+  void noRunReplacesAnotherIfTheUserHasChosenTheFaultsOrTheNumberOfSeeds() {
+    assertThat(cases(request(1, 1, "kill", "pause")))
+        .extracting(SuiteCase::subject)
+        .doesNotHaveDuplicates();
+    assertThat(cases(request(1, 2))).extracting(SuiteCase::subject).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aBuiltInServerGetsNoFaultsOfDatagramsUnlessTheyAreNamed() {
+    assertThat(names(request(1, 1))).noneMatch(name -> name.contains("datagrams"));
+    assertThat(request(1, 1).notAvailable())
+        .contains("left out on reference: datagrams: the server sends none");
+    assertThat(names(request(1, 1, "datagrams"))).contains("set on reference, datagrams");
+  }
+}
