@@ -67,8 +67,8 @@
     <!-- 3.3.0 cannot be resolved: its parent pom is missing from Maven Central. -->
     <jte.version>3.2.5</jte.version>
     <netty.version>4.2.22.Final</netty.version>
-    <!-- Also the server under test. The bug reports, waivers and benchmarks are about this release. -->
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <!-- Also the server under test. After a change, run FoundBugsIT and ConformanceIT. -->
+    <zookeeper.version>3.10.0</zookeeper.version>
     <jfuse.version>0.7.3</jfuse.version>
     <docker-java.version>3.7.1</docker-java.version>
     <slf4j.version>2.0.20</slf4j.version>
