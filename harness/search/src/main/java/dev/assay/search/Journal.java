@@ -121,12 +121,24 @@ public final class Journal {
     }
   }
 
-  /** Older journals have a shrunk trial among the feedback, and its seed beside it. */
+  /**
+   * Older journals have a shrunk trial among the feedback, with its seed beside it, and name most
+   * doubts only in a trial's reason.
+   */
   private static JsonNode upgraded(ObjectNode line) {
     if (line.at("/seen/trace/shrunk") instanceof ObjectNode shrunk
         && shrunk.get("script") instanceof ObjectNode script) {
       script.set("seed", shrunk.get("seed"));
       line.set("shrunk", shrunk);
+    }
+    if (line.path("status").asString().equals("UNKNOWN")
+        && line.path("cause").asString().isEmpty()) {
+      String reason = line.path("reason").asString();
+      if (reason.contains("A gap of --cluster virtual could explain that: ")) {
+        line.put("cause", Outcome.Doubt.GAP.mark());
+      } else if (reason.contains("Link faults cannot be proven to take effect: ")) {
+        line.put("cause", Outcome.Doubt.UNUSED_LINKS.mark());
+      }
     }
     return line;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.batch.Shard;
 import dev.assay.core.run.FolderLock;
+import dev.assay.report.suite.Status;
 import dev.assay.search.trial.Crash;
 import dev.assay.search.trial.CrashAim;
 import dev.assay.search.trial.CrashPoint;
@@ -71,6 +72,19 @@ class JournalTest {
       assertThatThrownBy(() -> Journal.lock(folder)).hasMessageContaining("still running");
     }
     Journal.lock(folder).close();
+  }
+
+  @Test
+  void theDoubtsOfAReleasedJournalFollowFromItsReasons() {
+    List<String> reasons =
+        List.of(
+            "A gap of --cluster virtual could explain that: n1 read /proc/vmstat",
+            "Link faults cannot be proven to take effect: no node used the links",
+            "No read succeeded.");
+    reasons.forEach(it -> journal.append(Outcome.of(STRETCH, Status.UNKNOWN, true, it, 1)));
+    List<String> causes = new ArrayList<>();
+    journal.read(Hostings.only(Searches.target(3, true)), it -> causes.add(it.cause()));
+    assertThat(causes).containsExactly("gap", "unused_links", "");
   }
 
   @Test

@@ -47,7 +47,8 @@ public record Outcome(
     /** The nodes have not used the links that its faults hit. */
     UNUSED_LINKS;
 
-    private String mark() {
+    /** Its form in a journal. */
+    public String mark() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
