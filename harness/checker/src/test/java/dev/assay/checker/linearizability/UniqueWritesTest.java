@@ -61,11 +61,8 @@ class UniqueWritesTest {
             .isFalse();
         invalid++;
       }
-      assertThat(
-              LinearizabilityChecker.linearizable(model)
-                  .check(history, LIMITS)
-                  .getFirst()
-                  .verdict())
+      var results = LinearizabilityChecker.linearizable(model).check(history, LIMITS);
+      assertThat(results.getFirst().verdict())
           .as("seed %d: %s", seed, history)
           .isEqualTo(Orders.verdict(model, operations, expected));
     }
