@@ -462,6 +462,10 @@
           <configuration>
             <argLine>${test.compiler} -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${test.forks}</forkCount>
+            <systemPropertyVariables>
+              <!-- The rules need only the names of other classes, and reading those takes seconds. -->
+              <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${unit.tests.left}</excludedGroups>
           </configuration>

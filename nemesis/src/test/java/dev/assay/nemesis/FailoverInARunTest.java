@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -251,6 +252,7 @@ class FailoverInARunTest {
     "mixed, 30, n1, 1000",
     "kill, 30, n2, 50"
   })
+  @Tag("runs")
   void aStoreThatDependsOnOneNodeIsInvalidWhateverTheSeed(
       String faults, int seconds, String leader, long errorMillis) {
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -266,6 +268,7 @@ class FailoverInARunTest {
 
   @ParameterizedTest
   @CsvSource({"mixed, 30, ''", "mixed, 30, n1", "kill, 2, ''", "pause partition, 10, n1"})
+  @Tag("runs")
   void aStoreThatFailsOverJustInTimeIsValid(String faults, int seconds, String leader) {
     for (long seed = 0; seed < SEEDS; seed++) {
       Store store = new Store();
@@ -358,6 +361,7 @@ class FailoverInARunTest {
 
   @ParameterizedTest
   @CsvSource({"3000, 2", "25000, 1"})
+  @Tag("runs")
   void noFaultStrikesAStoreWithoutDataBeforeItsNodesHaveCaughtUp(
       long catchUpMillis, int leastFaults) {
     for (boolean keepsData : List.of(true, false)) {

@@ -11,6 +11,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.workloads.JobsService.Bug;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ final class JobsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"semaphore", "rw-lock", "discovery", "cache"})
+  @Tag("runs")
   void aCorrectServiceIsValidAndItsFinalPhaseIsShort(String workload) {
     for (long seed = 1; seed <= 5; seed++) {
       LeaseRun run = run(workload, Bug.NONE, 0, seed);
@@ -46,6 +48,7 @@ final class JobsTest {
   /** As short as the runs of {@code try}, in which a few grants may all go to readers. */
   @ParameterizedTest
   @ValueSource(strings = {"lock", "election", "semaphore", "rw-lock", "discovery", "cache"})
+  @Tag("runs")
   void aShortRunOfThreeClientsTestsEveryGuaranteeOfACorrectService(String workload) {
     List<String> others = new ArrayList<>();
     for (long seed = 1; seed <= 1_000; seed++) {
@@ -83,6 +86,7 @@ final class JobsTest {
     "cache, UPDATE_MISSED, 100000, cache frozen",
     "cache, OLD_VALUE_RETURNS, 100000, cache went-back"
   })
+  @Tag("runs")
   void eachSeededBugViolatesOnlyItsGuarantee(
       String workload, Bug bug, long strikeMillis, String expected) {
     for (long seed = 1; seed <= 3; seed++) {

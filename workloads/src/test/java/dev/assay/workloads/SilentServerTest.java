@@ -12,6 +12,7 @@ import dev.assay.core.spi.Coordination.Reply;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ class SilentServerTest {
 
   @ParameterizedTest
   @MethodSource("workloadsAndReplies")
+  @Tag("runs")
   void anOperationThatTheServerNeverServedDoesNotLookLikeARefusal(String name, Reply reply) {
     VirtualRun run = new VirtualRun();
     BuiltInWorkload workload = Workloads.named(name);

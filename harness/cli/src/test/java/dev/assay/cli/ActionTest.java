@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ final class ActionTest {
   }
 
   @Test
+  @Tag("runs")
   void wrongInputsRunNothing() throws Exception {
     assertThat(test(Map.of("command", "serve"))).isEqualTo(64);
     assertThat(test(Map.of("options", "'a"))).isEqualTo(64);

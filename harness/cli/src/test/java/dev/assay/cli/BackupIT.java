@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ final class BackupIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"broadcast=zab", "broadcast=paxos"})
+  @Tag("slow")
   void everyBackupUnderLoadHasAllThatWasAcknowledgedBeforeIt(String broadcast) throws Exception {
     List<Integer> acknowledged = new ArrayList<>();
     try (LocalServer server = server("data", broadcast, "snapCount=3", "txnLogSizeLimitInKb=16")) {
@@ -107,6 +109,7 @@ final class BackupIT {
   }
 
   @Test
+  @Tag("runs")
   void aTruncatedBackupIsNotRestored() throws Exception {
     backUp("");
     halve(NodeFiles.in(folder.resolve("backup")).segments().getLast());

@@ -89,6 +89,7 @@ final class CoordinationIT {
 
   @ParameterizedTest
   @CsvSource({"register, linearizable", "unique-ids, unique-ids"})
+  @Tag("slow")
   void aMaelstromNodeRunsAlthoughItsFollowersRefuseOrDropRequests(String workload, String guarantee)
       throws Exception {
     String run =

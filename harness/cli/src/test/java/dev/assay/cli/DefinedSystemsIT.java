@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class DefinedSystemsIT {
     "zookeeper, ssl.quorum.keyStore.location",
     "reference, ssl.keyStore.location"
   })
+  @Tag("runs")
   void aSecuritySettingThatTheRunWouldNotUseIsRefused(String system, String key) {
     request.set(RunOption.SYSTEM, system);
     request.set(RunOption.SETTINGS, Map.of(key, "1"));

@@ -98,6 +98,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void aRunThatIsLongerThanTheBudgetDoesNotFitIntoTwoLanes() throws Exception {
     skeleton();
     assertThat(
@@ -151,6 +152,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatExitsIsReportedRatherThanTheInitHookThatWaitsForIt() throws Exception {
     skeleton(
         "command: exec",

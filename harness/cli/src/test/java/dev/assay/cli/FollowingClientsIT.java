@@ -61,6 +61,7 @@ final class FollowingClientsIT {
   @TempDir private Path folder;
 
   @Test
+  @Tag("slow")
   void aProgramInNamespacesSeesALostReplyAndACut() throws Exception {
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
     assumeTrue(Program.isThere("python3"), "needs python3");

@@ -79,7 +79,7 @@ final class HostedClientsIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void theExitOfTheClientsJvmIsNotBlamedOnTheServer() throws Exception {
     Path jar = plugin(text -> text.replace("send(\"PUT\",", "System.exit(7); send(\"PUT\","));
     assertThat(assay(2, RUN + "--time-limit 2s --faults none --plugin " + jar).out())

@@ -137,6 +137,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void withoutRootEachNodeHasItsUserNameAndTemporaryFoldersAndNoRouteOutside() throws Exception {
     long uid = Sandbox.Owner.current().uid();
     String look =

@@ -109,6 +109,7 @@ final class OneLeaderIT {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderThatStepsDownAfterItsPauseIsValid() throws Exception {
     assertThat(pauseTheLeader("none", 0))
         .containsPattern("invariants +valid")
@@ -116,6 +117,7 @@ final class OneLeaderIT {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderThatOutstaysItsLeaseIsFoundAlthoughTheRunEndsWell() throws Exception {
     String violation = "n1 and n2 both lead from \\d\\.\\d s to \\d\\.\\d s";
     assertThat(pauseTheLeader("stays", 1))

@@ -40,6 +40,7 @@ final class ReleasedRunsIT {
   }
 
   @Test
+  @Tag("slow")
   void aRunWithGroupsHitsTheSameGroupAgain() throws Exception {
     requireNamespaces();
     assertThat(assay(0, "run --replay groups")).contains("proven (cache:kill)");
@@ -59,6 +60,7 @@ final class ReleasedRunsIT {
 
   /** The verdict may be unknown: a slow machine can miss a fault's cue or its proof. */
   @Test
+  @Tag("slow")
   void aRunWithStretchesRepeatsThem() throws Exception {
     AssayProcess run = AssayProcess.run(folder, "run", "--replay", "stretches");
     assertThat(run.exitCode()).as(run.out() + run.err()).isIn(0, 2);

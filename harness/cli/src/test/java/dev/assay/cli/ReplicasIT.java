@@ -79,6 +79,7 @@ final class ReplicasIT {
   }
 
   @Test
+  @Tag("slow")
   void twoOfThreeVotersMustServeWithoutTheObservers() throws Exception {
     assertThat(run("needs-all", "nodes=5\nmillis=4000\nkill 700 2500 roles=n3+n4+n5\n"))
         .containsPattern("progress +invalid");

@@ -19,6 +19,11 @@ import org.junit.jupiter.api.TestInstance;
 /** What the compiler does not hold of the way in which the project is written. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TidyTest {
+  private static final Pattern SLEEP =
+      Pattern.compile(
+          "(.*\\.)?(Thread|NANOSECONDS|MICROSECONDS|MILLISECONDS|SECONDS)"
+              + "\\.sleep|(.*\\.)?LockSupport\\.park(Nanos|Until)");
+
   private static final int FILE_LINES = 600;
   private static final int METHOD_LINES = 40;
   private static final int COLUMNS = 100;
@@ -205,11 +210,7 @@ final class TidyTest {
   }
 
   private static boolean sleeps(JavaSource.Named mention) {
-    return mention
-        .name()
-        .matches(
-            "(.*\\.)?(Thread|NANOSECONDS|MICROSECONDS|MILLISECONDS|SECONDS)"
-                + "\\.sleep|(.*\\.)?LockSupport\\.park(Nanos|Until)");
+    return SLEEP.matcher(mention.name()).matches();
   }
 
   private static boolean mentions(JavaSource.Named mention, Set<String> calls) {

@@ -104,6 +104,7 @@ final class VirtualTimeIT {
   }
 
   @Test
+  @Tag("slow")
   void aNodeFindsItsCodeThroughTheUsersSearchPath() throws IOException, InterruptedException {
     describeStore("exec python3 -m store {{name}} {{data}}");
     Path library = Files.createDirectory(folder.resolve("library"));
@@ -186,6 +187,7 @@ final class VirtualTimeIT {
           (sleep 2; unshare -U true) & | made the system call unshare, which is not emulated
           (sleep 2; exec yes) &        | exceeded its bound of 1 MiB of log output
           """)
+  @Tag("slow")
   void aGapOrABoundIsUnknownAndNoViolation(String background, String reason)
       throws IOException, InterruptedException {
     describeStore(background + " exec python3 store.py {{name}} {{data}}");
@@ -228,6 +230,7 @@ final class VirtualTimeIT {
 
   @ParameterizedTest
   @CsvSource({"none, 0, linearizable +valid", "stale-read, 1, linearizable +invalid"})
+  @Tag("slow")
   void aServerWithoutADescriptionIsCheckedAndReplayed(String bug, int code, String verdict)
       throws IOException, InterruptedException {
     for (String name : List.of("server.py", "client.py")) {

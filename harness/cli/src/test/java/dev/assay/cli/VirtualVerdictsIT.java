@@ -102,6 +102,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void withoutFuseAClaimedPowerLossUsesVirtualTimeOrIsRefused()
       throws IOException, InterruptedException {
     String text = Files.readString(STORED.resolve("assay.yaml"));
@@ -148,6 +149,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aReplayThatDiffersIsUnknownAndBlamesOnlyChangedFiles()
       throws IOException, InterruptedException {
     // No description's folder has it, so it is not among the programs.
@@ -200,6 +202,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aChangedReplayOfAValidRunClaimsNoFix() throws IOException, InterruptedException {
     describe("", "");
     assay(0, RUN);

@@ -66,6 +66,7 @@ final class AssayTestTest {
   }
 
   @Test
+  @Tag("runs")
   void aValidRunIsATestThatHasPassedOnceItsMethodHas() {
     assertThat(Ran.method(Examples.class, "holds" + TAKING_THE_RUN).passed()).isEqualTo(1);
     Ran further = Ran.method(Examples.class, "inspectsTheRun" + TAKING_THE_RUN);
@@ -82,7 +83,7 @@ final class AssayTestTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void freshSeedsAreDrawnAndReported() {
     Ran ran = Ran.method(Examples.class, "freshSeeds");
     assertThat(ran.names()).hasSize(2).allMatch(name -> name.matches("\\[\\d] seed \\d+"));
@@ -92,6 +93,7 @@ final class AssayTestTest {
   }
 
   @Test
+  @Tag("runs")
   void aPropertyRepeatsWithOtherSeeds() {
     Map<String, String> seeds = Map.of("assay.seeds", "11, 12");
     assertThat(Ran.method(Examples.class, "severalSeeds", seeds).names())
@@ -101,6 +103,7 @@ final class AssayTestTest {
   }
 
   @Test
+  @Tag("runs")
   void theCounterexampleIsTheMessage() {
     Ran ran = Ran.method(Examples.class, "aBug" + TAKING_THE_RUN);
     assertThat(ran.status()).isEqualTo(Status.FAILED);

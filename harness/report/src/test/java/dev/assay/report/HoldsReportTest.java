@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ final class HoldsReportTest {
   private long next;
 
   @Test
+  @Tag("runs")
   void anOverlapComesFirstWithItsWaitsHoldsAndFaults() throws IOException {
     twoHolders();
     fault(1_500, 5_000, "client-clock-jump", Map.of("clients", List.of(0L)));

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ final class ReportWriterTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("runs")
   void opensWithWhatHappenedThenItsPictureAndThenTheProof() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page.indexOf(">Invalid</strong>")).isPositive();
@@ -104,6 +106,7 @@ final class ReportWriterTest {
   }
 
   @Test
+  @Tag("runs")
   void showsTheCounterexampleOfAViolatedGuaranteeWithItsOperations() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page).contains("Client 4 asked for x at 16.532 s, after all that, and was told 3.");
@@ -171,6 +174,7 @@ final class ReportWriterTest {
   }
 
   @Test
+  @Tag("runs")
   void writesAHundredThousandOperationsInAMegabyte() throws IOException {
     Path page = folder.resolve("report.html");
     ReportInput input = Samples.valid(110_000);
@@ -199,6 +203,7 @@ final class ReportWriterTest {
   }
 
   @Test
+  @Tag("runs")
   void aValidReportBeginsWithWhatWasTestedAndItsLatency() throws IOException {
     assertThat(written(Samples.valid(2_000)))
         .containsSubsequence(

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,6 +133,7 @@ class AvoidanceTest {
   /** Such a trial would use up the time that is left for the omitted faults. */
   @ParameterizedTest
   @ValueSource(strings = {"kill", "power-loss", "partition", "pause"})
+  @Tag("slow")
   void noGeneratorUsesAnOmittedFault(String family) {
     Target live = Searches.target(3, true);
     var generators = new Generators(Hostings.only(live), new Shard(1, 1), findings);

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("runs")
   void oneBugInTwoWorkloadsIsListedOnceWithTheEvidenceOfBothAlsoAfterResuming() throws Exception {
     search.server = ExplorerTest::withoutSyncs;
     SearchSummary first = search.run(ofMinutes(10));
@@ -133,6 +135,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("runs")
   void aFrequentFindingDoesNotHideAnotherBugWithTheSameViolation() throws Exception {
     Predicate<Job> lostTerm = job -> !job.trial().stretches().isEmpty() && has(job, "kill");
     search.server = job -> has(job, "power-loss") || lostTerm.test(job) ? LOST : "";
@@ -143,6 +146,7 @@ class ExplorerTest {
 
   @ParameterizedTest
   @CsvSource({"power-loss", "partition", "pause"})
+  @Tag("runs")
   void afterAFindingMostButNotAllTimeGoesToTrialsThatAvoidIt(String family) throws Exception {
     search.server = job -> has(job, family) ? LOST : "";
     var _ = search.run(ofMinutes(5));

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GeneratedSchedulesTest {
   @ParameterizedTest
   @CsvSource({"process, 1", "process, 3", "virtual, 3"})
+  @Tag("runs")
   void noTrialGetsANoticeNorDoesWhatShrinkingLeavesOfIt(String cluster, int nodes) {
     Target usual = Searches.target(nodes, true);
     Target target =

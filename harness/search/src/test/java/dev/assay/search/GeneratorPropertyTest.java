@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +74,7 @@ final class GeneratorPropertyTest {
       List.of("create", "write", "sync", "rename", "truncate", "delete");
 
   @Test
+  @Tag("runs")
   void everyTrialIsAScheduleThatParsesToItsPlan() {
     long first = Long.getLong("assay.seed", new SecureRandom().nextInt(1_000_000));
     int searches = Integer.getInteger("assay.searches", 10);

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ final class LeaseTrialsTest {
     "virtual, 5, true, 300000",
     "namespace, 2, true, 2000"
   })
+  @Tag("runs")
   void everyTrialIsAScheduleWithoutNoticesAndSurvivesTheJournal(
       String cluster, int nodes, boolean keepsData, long lease, @TempDir Path folder) {
     Target target = target(cluster, nodes, keepsData, LeaseClaims.of(lease));

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ class LiveTrialsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
+  @Tag("runs")
   void everyTrialIsAValidScheduleThatHealsItsFaultsAndDamagesOneNodeAtMost(int nodes) {
     Target target = Searches.target(nodes, true);
     List<Job> jobs = search(target, new Shard(1, 1), 300);
@@ -120,6 +122,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("runs")
   void aCrashIsNotRepeatedWhileOthersAreUntriedAndLeadsToCrashesDuringItsRecovery() {
     List<String> crashes = crashes(new Shard(1, 1), 350);
     assertThat(crashes).doesNotHaveDuplicates().anyMatch(each -> each.contains("@recovery from"));
@@ -159,12 +162,14 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("runs")
   void aServerThatIgnoresItsClocksGetsEachClockFaultTwice() {
     List<String> kinds = clockFaults((_, _) -> true);
     assertThat(kinds).isNotEmpty().allMatch(kind -> Collections.frequency(kinds, kind) == 2);
   }
 
   @Test
+  @Tag("slow")
   void aServerThatDoesNotStartWithAClockFaultGetsNoMore() {
     assertThat(clockTrials(Status.ERROR)).hasSize(1);
   }
@@ -176,6 +181,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("runs")
   void aClockFaultThatIsNeverProvenEndsOnlyItsOwnKind() {
     List<String> kinds = clockFaults((kind, _) -> kind.equals("clock-drift"));
     assertThat(kinds).filteredOn("clock-drift"::equals).hasSize(2);
@@ -184,6 +190,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("slow")
   void stretchesGiveUpAClockFaultAfterFourTrialsWithoutAProof() {
     assertThat(clockTrials(Status.VALID))
         .filteredOn(

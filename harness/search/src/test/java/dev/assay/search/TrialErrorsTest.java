@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ final class TrialErrorsTest {
   }
 
   @Test
+  @Tag("runs")
   void aSearchInWhichNearlyAllTrialsFailStopsEarlyAndIsNotValidEvenIfItWasBefore()
       throws Exception {
     assertThat(search.run(ofMinutes(10)).overall()).isEqualTo(Verdict.VALID);

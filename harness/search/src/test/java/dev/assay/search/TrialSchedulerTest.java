@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,7 @@ class TrialSchedulerTest {
   }
 
   @Test
+  @Tag("runs")
   void aLongSearchBeginsLikeAShortOne() {
     List<List<Outcome>> firstTrials =
         Stream.of(3, 6)
@@ -254,6 +256,7 @@ class TrialSchedulerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 8})
+  @Tag("runs")
   void virtualTrialsKeepAllCoresBusyAndRealTimeKeepsToItsShare(int cores) {
     FakeMachine machine =
         new FakeMachine(

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -124,6 +125,7 @@ final class WalkTrialsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 9})
+  @Tag("runs")
   void everyTrialUsesOnlyAllowedKindsHealsThemAndFitsAScheduleFile(int nodes) {
     for (int seed = 0; seed < 12; seed++) {
       List<String> kinds = new ArrayList<>(TARGET.walkKinds());
@@ -193,6 +195,7 @@ final class WalkTrialsTest {
   }
 
   @Test
+  @Tag("slow")
   void laterTrialsAreLongerAndDifferInTheirNodesClientsAndTiming() {
     Target free = TARGET.withFreeSize();
     WalkTrials source = new WalkTrials(Purpose.WALKS, free, WHOLE, new UnprovenFaults());

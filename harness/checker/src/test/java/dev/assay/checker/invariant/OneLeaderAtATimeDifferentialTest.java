@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the rule with a search over all answers. {@code -Dassay.seed=N} varies the runs. */
@@ -171,6 +172,7 @@ final class OneLeaderAtATimeDifferentialTest {
   }
 
   @Test
+  @Tag("runs")
   void theRuleFindsTheSameFirstOverlapAsTheSlowChecker() {
     int all = Histories.count(500);
     int invalid = 0;

@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ final class OneLeaderAtATimeTest {
 
   @Test
   @Timeout(60)
+  @Tag("runs")
   void aMillionAnswersAreCheckedInSeconds() {
     RoleHistory history = unleased(5_000).leads("n1", 0, 125_000_000);
     for (long at = 0; at < 125_000_000; at += 500) {

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -92,6 +93,7 @@ final class OneLeaderDifferentialTest {
 
   @ParameterizedTest
   @CsvSource({"'', true", "at, true", "'', false"})
+  @Tag("runs")
   void theRuleAgreesWithTheSlowChecker(String changing, boolean builtIn) {
     ClaimedInvariants claims =
         new ClaimedInvariants("term", changing, List.of(), List.of(), Map.of(), builtIn);

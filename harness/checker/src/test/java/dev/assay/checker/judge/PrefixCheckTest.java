@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +55,7 @@ class PrefixCheckTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
+  @Tag("runs")
   void noPrefixOfAValidHistoryIsInvalid(Subject subject) {
     PrefixCheck check = of(subject);
     for (int seed = 1; seed <= SEEDS; seed++) {

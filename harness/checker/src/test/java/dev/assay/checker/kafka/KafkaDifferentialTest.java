@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker finds the same anomalies as {@link SlowLog} in random histories. */
@@ -27,6 +28,7 @@ class KafkaDifferentialTest {
   private static final List<String> KEYS = List.of("x", "y");
 
   @Test
+  @Tag("runs")
   void theCheckerAgreesWithTheReference() {
     Set<String> covered = new TreeSet<>();
     for (int seed = 0; seed < Histories.count(3_000); seed++) {

@@ -10,6 +10,7 @@ import dev.assay.checker.play.Histories;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ final class ExcusesDifferentialTest {
   private static final int HISTORIES = Histories.count(400);
 
   @Test
+  @Tag("runs")
   void aClaimProvesAsMuchAsTheSlowRuleSays() {
     int claims = 0;
     int excused = 0;

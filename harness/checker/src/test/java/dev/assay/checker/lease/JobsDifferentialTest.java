@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -111,6 +112,7 @@ final class JobsDifferentialTest {
   }
 
   @Test
+  @Tag("runs")
   void theCacheCheckerAgreesWithASearchThroughAllExplanations() {
     compare(new CacheChecker(), JobsDifferentialTest::ofCache, "phantom", "went-back", "frozen");
   }
@@ -182,6 +184,7 @@ final class JobsDifferentialTest {
   }
 
   @Test
+  @Tag("runs")
   void theDiscoveryCheckerAgreesWithTheSlowOne() {
     compare(
         new DiscoveryChecker(),

@@ -14,6 +14,7 @@ import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Orders;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class DifferentialTest {
     "CONSTRAIN, ABSENT, true",
     "DROP, UNKNOWN, true"
   })
+  @Tag("runs")
   void agreesWithBruteForceOnRandomHistories(
       FailedOps failedOps, NilReads nilReads, boolean sessions) {
     int valid = 0;

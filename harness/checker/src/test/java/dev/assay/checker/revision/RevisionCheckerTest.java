@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios for each anomaly, for unknown outcomes and for malformed histories. */
@@ -373,6 +374,7 @@ class RevisionCheckerTest {
 
   /** Allocation stands for work. Each watch of a quiet prefix spans all earlier revisions. */
   @Test
+  @Tag("runs")
   void theWorkGrowsLinearly() {
     long _ = allocated(100);
     assertThat(allocated(2_000)).isLessThan(10 * allocated(250));

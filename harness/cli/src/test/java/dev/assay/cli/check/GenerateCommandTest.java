@@ -54,6 +54,7 @@ final class GenerateCommandTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("runs")
   void modelHistoriesAreValidUnlessAnAnomalyIsPlanted(GeneratedModel model) {
     Path good = folder.resolve("good.jsonl");
     Path bad = folder.resolve("bad.jsonl");

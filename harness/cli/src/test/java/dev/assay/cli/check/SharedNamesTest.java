@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ final class SharedNamesTest {
 
   @ParameterizedTest
   @MethodSource("shared")
+  @Tag("runs")
   void bothOptionsAgreeOnEveryAnomalyInRunsAndInOtherHistories(String name) throws Exception {
     agree(name, name, GeneratedModel.of(name).orElseThrow().plants().keySet(), "h.edn");
     for (GeneratedWorkload run : GeneratedWorkload.of(name).stream().toList()) {

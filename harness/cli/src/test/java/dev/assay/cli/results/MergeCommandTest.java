@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class MergeCommandTest {
         "bugs hunt watch-missed quorum-short --base-seeds 1 --seed 25",
         "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 2 --seed 1"
       })
+  @Tag("runs")
   void theMergedResultIsValidOnlyIfAllShardsArePresent(String command) {
     assertThat(assay(command + " --shard 2/2")).isZero();
     assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ final class ClockLibraryIT {
    * The worst moment to set a clock is just after the process has looked at it, early in a second.
    */
   @Test
+  @Tag("runs")
   void aProcessSeesItsNewClockAfterTheProofDelay() throws Exception {
     assumeTrue(ClockLibrary.find().isPresent(), NodeClocks.lack());
     NodeClock clock = new NodeClock(folder);

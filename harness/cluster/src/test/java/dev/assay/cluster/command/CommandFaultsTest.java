@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class CommandFaultsTest {
           echo denied; exit 3 | false    | exited with 3
           sleep 60            | false    | timed out
           """)
+  @Tag("runs")
   void nothingElseIsAProof(String kill, String proof, String why) throws Exception {
     limit = EXPIRES;
     CommandFaults faults = faults(kill, "rm -f {node}", proof, "echo 7; echo warning $$ >&2");
@@ -107,6 +109,7 @@ class CommandFaultsTest {
   }
 
   @Test
+  @Tag("runs")
   void aNodeThatStaysDownIsListedAndNotStartedTwice() throws Exception {
     limit = EXPIRES;
     CommandFaults faults = faults("touch {node}", "echo started >>{node}", PROOF);
@@ -117,6 +120,7 @@ class CommandFaultsTest {
   }
 
   @Test
+  @Tag("runs")
   void anEndpointThatDoesNotFollowTheRestartIsNotTheServersFault() throws Exception {
     limit = EXPIRES;
     CommandFaults faults = faults("touch {node}", "rm {node}", PROOF);

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +160,7 @@ final class ComputedStatesIT {
 
   /** Every second sequence starts on the state that the one before has left. */
   @Test
+  @Tag("runs")
   void randomCallsLeaveWhatARealKillAndThePowerLossFaultLeave() throws Exception {
     DiskImage start = DiskImage.EMPTY;
     List<DiskLoss> losses = List.copyOf(EnumSet.complementOf(EnumSet.of(DiskLoss.KILL)));

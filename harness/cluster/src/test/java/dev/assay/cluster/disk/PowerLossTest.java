@@ -124,6 +124,7 @@ final class PowerLossTest {
   }
 
   @Test
+  @Tag("runs")
   void onlySyncedDataAndCommittedNamesSurvive() throws IOException {
     checkWorlds(0, WORLDS / 5);
   }

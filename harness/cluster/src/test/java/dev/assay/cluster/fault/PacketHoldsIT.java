@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two new network namespaces, joined only to each other. */
@@ -202,6 +203,7 @@ final class PacketHoldsIT extends HoldScenarios {
   }
 
   @Test
+  @Tag("runs")
   void aResetDoesNotApplyToNodesThatUseOnlyUdp() throws Exception {
     assertThat(attempt(ActionKind.RESET).details())
         .containsEntry(Events.INAPPLICABLE, Events.INAPPLICABLE_NOW);
@@ -215,6 +217,7 @@ final class PacketHoldsIT extends HoldScenarios {
   }
 
   @Test
+  @Tag("runs")
   void aDelayBetweenNodesThatNeverTalkProvesNothing() throws Exception {
     Evidence seen = attempt(ActionKind.DELAY);
     assertThat(seen.proof()).startsWith("Assay never saw traffic between nodes");

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ final class ProxyBypassIT {
     "unix, short, n2 reaches n1 on the Unix socket @talker-%d",
     "unix-datagram, once, datagrams reach n1 on the Unix socket @talker-%d"
   })
+  @Tag("runs")
   void aPathBetweenTwoNodesIsNamed(String protocol, String style, String path) throws Exception {
     ProxyBypass bypass = detector();
     start("n1", "serve", protocol, port, "lasting");
@@ -117,6 +119,7 @@ final class ProxyBypassIT {
     "idle, unix, lasting",
     "idle, unix-datagram, autobound"
   })
+  @Tag("runs")
   void aNodeThatTalksToItselfOrOnlyListensIsFine(String role, String protocol, String style)
       throws Exception {
     ProxyBypass bypass = detector();
@@ -125,6 +128,7 @@ final class ProxyBypassIT {
   }
 
   @Test
+  @Tag("runs")
   void theHarnessMayAskForTheStatusOnAnyPort() throws Exception {
     Consumer<String> status =
         _ -> {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ class EndpointTest {
   }
 
   @Test
+  @Tag("runs")
   void aForwarderThatHangsUpAfterARestartIsAFailedHeal(@TempDir Path run) throws Exception {
     FaultCommands commands =
         new FaultCommands(

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The compact form when it is whole, cut short, and corrupted. */
@@ -54,6 +55,7 @@ class BinaryFormTest {
   }
 
   @Test
+  @Tag("slow")
   void aTruncatedFileLosesItsLastChunk() throws IOException {
     List<Entry> entries = history(40_000);
     byte[] bytes = Reading.written(entries, HistoryFormat.BINARY, false);

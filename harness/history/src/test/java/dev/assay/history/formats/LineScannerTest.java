@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class LineScannerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("runs")
   void acceptedLinesMatchTheFullParser(boolean edn) throws IOException {
     LineScanner scanner = new LineScanner(edn);
     int all = Integer.getInteger("assay.histories", 8_000);

@@ -26,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -218,6 +219,7 @@ class OwnCallsTest {
   }
 
   @Test
+  @Tag("runs")
   void aClientThatTakesLongToOpenIsWaitedForByTheNextOperation() throws Exception {
     Fake fake = new Fake();
     fake.mayOpen = new CountDownLatch(1);
@@ -230,6 +232,7 @@ class OwnCallsTest {
   }
 
   @Test
+  @Tag("runs")
   void aClientThatIsOpenedTooLateIsClosed() throws Exception {
     Fake fake = new Fake();
     fake.mayOpen = new CountDownLatch(1);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,7 +184,8 @@ class ProgramClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"yes noise | head -c 100000000", "head -c 100000000 /dev/zero"})
+  @CsvSource({"yes $(printf %099d 0) | head -c 100000000", "head -c 100000000 /dev/zero"})
+  @Tag("runs")
   void aProgramThatFloodsItsStandardErrorIsKilledAndNamed(String flood) throws Exception {
     try (ProgramClient client = client(flood + " >&2; sleep 50", 50_000)) {
       assertThatThrownBy(() -> client.write("k", 1))

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -256,6 +257,7 @@ actions:
   }
 
   @Test
+  @Tag("runs")
   void aSlowClientProgramReportsTheLeader() throws IOException {
     Files.writeString(folder.resolve("client.sh"), "sleep 1.5\n" + CLIENT.formatted("true"));
     SystemDefinition system = system("command: a\nclient: {program: sh client.sh}");

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,6 +248,7 @@ final class DescriptionTest {
   }
 
   @Test
+  @Tag("runs")
   void schemaAndParserAgreeOnEveryValueAndOmissionOfEveryKey() throws IOException {
     Schema schema = schema();
     assertThat(mistake(json(FULL))).isEmpty();

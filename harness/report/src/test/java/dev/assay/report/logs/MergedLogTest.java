@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ final class MergedLogTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0, 20", "30, 15, 45", "59, 40, 59"})
+  @Tag("runs")
   void logsBeyondTheLimitKeepTheLinesAroundTheFocus(long focus, long earliest, long latest)
       throws IOException {
     StringBuilder text = new StringBuilder();

@@ -9,6 +9,7 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.workloads.Workloads;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,7 @@ class SearchTargetsTest {
 
   @ParameterizedTest
   @MethodSource("targets")
+  @Tag("runs")
   void referencedWorkloadsFaultsAndSettingsExist(SearchTarget target) {
     assertThat(Workloads.names()).contains(target.scenario().workload());
     assertThat(FaultKinds.known()).containsAll(target.scenario().faults());

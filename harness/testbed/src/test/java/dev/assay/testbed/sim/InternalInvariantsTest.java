@@ -21,6 +21,7 @@ class InternalInvariantsTest {
     "QUORUM_SHORT, is durable on only",
     "REPLY_BEFORE_COMMIT, no node has applied anything above",
   })
+  @Tag("runs")
   void aSeededBugBreaksDurability(SeededBug bug, String what) {
     assertThat(firstBroken(bug)).anyMatch(broken -> broken.contains(what));
   }

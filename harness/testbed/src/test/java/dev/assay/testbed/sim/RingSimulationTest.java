@@ -29,6 +29,7 @@ final class RingSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"register", "ephemeral", "lock", "watch"})
+  @Tag("runs")
   void guaranteesHoldWhileKeysMove(String workload) {
     Simulation.Result result = Simulation.run(spec(workload, "kill", "ring-change"));
     assertThat(result.judgement().verdict())
@@ -40,12 +41,14 @@ final class RingSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void theSameSeedGivesTheSameRun() {
     RunSpec spec = spec("session", "pause", "ring-change");
     assertThat(Simulation.run(spec).traceHash()).isEqualTo(Simulation.run(spec).traceHash());
   }
 
   @Test
+  @Tag("runs")
   void everyEnsembleGetsWork() {
     assertThat(Simulation.answers(spec("register").withRate(500)))
         .hasSize(3)

@@ -13,6 +13,7 @@ import dev.assay.simulator.SimCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ final class SimulatedLeasesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"client-delay", "client-lost-reply", "client-reset"})
+  @Tag("runs")
   void theOtherFaultsMakeClientsReconnect(String fault) {
     assertThat(Simulation.run(spec("lock", fault)).moments().get("session-served"))
         .isGreaterThan(Simulation.run(spec("lock")).moments().get("session-served"));
@@ -76,6 +78,7 @@ final class SimulatedLeasesTest {
   }
 
   @Test
+  @Tag("slow")
   void aRecordedRunHasTheHistoryOfItsSeed(@TempDir Path out) throws Exception {
     Simulation.Result run = Simulation.run(new SeedSearch("", "", LEASES).spec(3));
 

@@ -66,6 +66,7 @@ class SimulationTest {
   /** The leader alone decides what is refused, and responses wait for each other. */
   @ParameterizedTest
   @ValueSource(strings = {"zab", "paxos"})
+  @Tag("runs")
   void aFullTreeAndFewBytesForResponsesBreakNoGuarantee(String broadcast) {
     Map<String, String> tight =
         Map.of("treeBytes", "30000", "replyBytes", "4096", "broadcast", broadcast);

@@ -210,6 +210,7 @@ final class RelocationIT {
 
   /** In one attempt, with all that the longer test has. */
   @Test
+  @Tag("runs")
   void movedDataIsUnchanged() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client reader = Client.of(ring.router())) {
@@ -236,6 +237,7 @@ final class RelocationIT {
    * The client pauses for a second before it comes again, and sees no ring without the ensemble.
    */
   @Test
+  @Tag("runs")
   void aSessionOutlivesAnEnsembleThatLeavesAndJoinsAtOnce() throws Exception {
     try (Client holder = Client.of(ring.router())) {
       for (String key : KEYS) {
@@ -251,6 +253,7 @@ final class RelocationIT {
   }
 
   @Test
+  @Tag("runs")
   void aSessionOutlivesItsSubsessionFromAnInterruptedJoin() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client direct = Client.to(added.servers().getFirst())) {
@@ -376,6 +379,7 @@ final class RelocationIT {
   }
 
   @Test
+  @Tag("runs")
   void aMoveCanBeAbortedUntilItHasFlipped() throws Exception {
     try (Client holder = Client.of(ring.router())) {
       for (String key : KEYS) {

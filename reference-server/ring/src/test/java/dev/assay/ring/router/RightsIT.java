@@ -34,6 +34,7 @@ import org.apache.zookeeper.proto.SetACLRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ final class RightsIT {
   }
 
   @Test
+  @Tag("runs")
   void randomOperationsHaveTheSameResultsAndEventsAsOnOneEnsemble() throws Exception {
     System.out.println("RightsIT: -Dassay.seed=" + seed);
     List<String> settings =

@@ -15,6 +15,7 @@ import org.apache.zookeeper.proto.GetDataRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ final class RouterMemoryIT {
   }
 
   @Test
+  @Tag("runs")
   void clientsThatStopReadingOrWritingStayWithinTheBoundAndStarveNoOthers() throws Exception {
     long bound = 8 << 20;
     Router router = router(bound);

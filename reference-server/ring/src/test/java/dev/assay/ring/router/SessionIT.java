@@ -15,6 +15,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ final class SessionIT {
   }
 
   @Test
+  @Tag("runs")
   void aSilentSessionExpiresOnAllEnsembles() throws Exception {
     List<String> keys = List.of(ring.key("a"), ring.key("b"), ring.key("c"));
     try (Client other = Client.of(ring.router())) {

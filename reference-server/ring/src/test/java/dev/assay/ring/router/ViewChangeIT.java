@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ final class ViewChangeIT {
 
   /** Its requests are turned away by some ensembles, and sent again with the next view. */
   @Test
+  @Tag("runs")
   void aClientNoticesNothingOfAViewWithTheSameOwners() throws Exception {
     try (RunningRing ring = new RunningRing(folder, "a", "b", "c");
         Client client = Client.of(ring.router())) {

@@ -80,6 +80,7 @@ class CommandLineIT {
   }
 
   @Test
+  @Tag("runs")
   void mistakesEndInOneLineAndAnExitCode() throws Exception {
     String data = directory.resolve("data").toString();
     assertEnds(0, "Usage: assay server", "--help");
@@ -96,6 +97,7 @@ class CommandLineIT {
   }
 
   @Test
+  @Tag("runs")
   void corruptFilesEndTheServerWithTheReason() throws Exception {
     List<String> options = List.of("--data", directory.toString(), "--port", "0");
     try (ServerProcess server = ServerProcess.start(Options.parse(options))) {

@@ -23,6 +23,7 @@ import org.apache.zookeeper.data.Stat;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ class EnsembleIT {
   }
 
   @Test
+  @Tag("runs")
   void aLostLeaderIsReplacedAndCatchesUpLater() throws Exception {
     awaitAll();
     int leader = leader();
@@ -239,6 +241,7 @@ class EnsembleIT {
   }
 
   @Test
+  @Tag("runs")
   void withoutAQuorumAReadOnlyClientIsServedAndLaterFindsAWritableServer() throws Exception {
     awaitAll();
     int left = leader() % 3 + 1;

@@ -23,6 +23,7 @@ import org.apache.zookeeper.data.Stat;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -182,6 +183,7 @@ class OfficialClientIT {
   }
 
   @Test
+  @Tag("runs")
   void aSessionThatIsCutOffExpires() throws Exception {
     Watching others = new Watching();
     try (Relay relay = new Relay(server.clientPort());

@@ -21,6 +21,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("runs")
   void clientsThatReadNothingDoNotStopOneThatDoes() throws Exception {
     for (int paused = 0; paused < 30; paused++) {
       Socket socket = session();
@@ -112,6 +114,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("slow")
   void aClientMayWriteAllItsRequestsBeforeItReadsAResponse() throws Exception {
     Socket socket = session();
     for (int xid = 1; xid <= 300; xid++) {
@@ -127,6 +130,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("runs")
   void requestsThatNeverArriveWholeDoNotStopSmallOnes() throws Exception {
     byte[] most = new ByteWriter().int32(LARGE.length + 100).bytes(LARGE).toBytes();
     for (int stuck = 0; stuck < 110; stuck++) {
@@ -139,6 +143,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("slow")
   void longAnswersToFourLetterWordsThatAreNotReadAreBounded() throws Exception {
     for (int node = 0; node < 12; node++) {
       String path = "/" + node + "n".repeat(500_000);
@@ -155,6 +160,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("runs")
   void aFullTreeRefusesGrowthAndServesReadsAndDeletes() throws Exception {
     int created = 0;
     Throwable refusal = null;

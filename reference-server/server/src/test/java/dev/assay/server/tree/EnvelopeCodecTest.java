@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class EnvelopeCodecTest {
@@ -15,6 +16,7 @@ final class EnvelopeCodecTest {
   private final SplittableRandom random = new SplittableRandom(SEED);
 
   @Test
+  @Tag("runs")
   void readsBackEveryKindOfRequest() {
     System.out.println("EnvelopeCodecTest seed " + SEED);
     for (int round = 0; round < 2000; round++) {

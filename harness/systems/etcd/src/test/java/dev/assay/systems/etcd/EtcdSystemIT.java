@@ -293,6 +293,7 @@ final class EtcdSystemIT {
   /** A session that is left ends by itself; one that is asked to end, at once. */
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void anEphemeralNodeLivesAsLongAsItsSession(Transport transport) throws Exception {
     use(transport, 2_000);
     Coordination session = open("n1");
@@ -335,6 +336,7 @@ final class EtcdSystemIT {
   /** What was changed while the session's member was away is told by the next one. */
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aWatchFiresOnceInTheOrderOfChangesAlsoAfterAMove(Transport transport) throws Exception {
     use(transport, 60_000);
     Coordination session = open("n1");

@@ -173,6 +173,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("runs")
   void everyKindOfRequestIsAnswered() {
     Coordination session = open("n1");
     Reply created = submit(session, new Request.Create(PATH, bytes("0"), Mode.PERSISTENT));
@@ -209,6 +210,7 @@ final class ReferenceSystemIT {
   }
 
   @Test
+  @Tag("slow")
   void aKilledLeaderIsReplacedAndComesBack() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
     String old = leader().orElseThrow();

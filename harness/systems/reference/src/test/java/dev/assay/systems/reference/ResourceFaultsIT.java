@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ final class ResourceFaultsIT {
   }
 
   @Test
+  @Tag("slow")
   void resourceStarvationIsInjectedAndHealed() throws IOException {
     assumeTrue(Cgroup.lackToCreate().isEmpty(), Cgroup.lackToCreate());
     long pid;
@@ -97,6 +99,7 @@ final class ResourceFaultsIT {
   }
 
   @Test
+  @Tag("runs")
   void theUpgradeOfANodeWithoutAQuorumIsProven() throws IOException {
     Set<ActionKind> planned = Set.of(ActionKind.UPGRADE, ActionKind.KILL);
     try (ProcessCluster cluster =
@@ -115,6 +118,7 @@ final class ResourceFaultsIT {
   }
 
   @Test
+  @Tag("slow")
   void anUpgradedNodeKeepsItsData() throws IOException {
     try (ProcessCluster cluster = open(Set.of(ActionKind.UPGRADE))) {
       FaultAction upgrade = new FaultAction(0, ActionKind.UPGRADE, ONE, List.of(), Map.of());
