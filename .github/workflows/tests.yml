@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # The quick tier lints the files that have changed since the last release.
+          fetch-depth: 0 # The quick tier lints the files that have changed since an earlier commit.
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:
