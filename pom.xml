@@ -79,9 +79,8 @@
     <test.forks>1</test.forks>
     <!-- C1 only: short tests end before C2 would pay off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <!-- For modules whose tests compute for minutes. Full C2 would take half of their CPU time. -->
-    <long.test.compiler>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</long.test.compiler>
-    <long.test.forks>2</long.test.forks>
+    <!-- For modules whose long tests compute for minutes. The profile "built" changes it. -->
+    <long.test.compiler>-XX:TieredStopAtLevel=1</long.test.compiler>
     <!-- The tags of the tests to skip: by default, all long tests. -->
     <tests.left>judges|simulation|runs|slow|release|mutants</tests.left>
     <skipITs>false</skipITs>
@@ -243,14 +242,6 @@
         <artifactId>zookeeper</artifactId>
         <version>${zookeeper.version}</version>
         <exclusions>
-          <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-transport-native-epoll</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-tcnative-boringssl-static</artifactId>
-          </exclusion>
           <exclusion>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
@@ -779,8 +770,8 @@
       <properties>
         <mdep.skip>true</mdep.skip>
         <templates.phase>none</templates.phase>
-        <!-- Other modules keep the cores busy, and each JVM would compile the same code. -->
-        <long.test.forks>1</long.test.forks>
+        <!-- Full C2 would take half of these tests' CPU time. -->
+        <long.test.compiler>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</long.test.compiler>
       </properties>
       <build>
         <plugins>

@@ -12,7 +12,6 @@
   <description>Workloads: the operations that clients perform</description>
   <properties>
     <assay.module>dev.assay.workloads</assay.module>
-    <test.forks>${long.test.forks}</test.forks>
     <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>

@@ -13,7 +13,6 @@
   <properties>
     <assay.module>dev.assay.checker</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <test.forks>${long.test.forks}</test.forks>
     <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>

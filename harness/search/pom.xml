@@ -12,7 +12,6 @@
   <description>The search for bugs</description>
   <properties>
     <assay.module>dev.assay.search</assay.module>
-    <test.forks>${long.test.forks}</test.forks>
     <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>

@@ -12,7 +12,6 @@
   <description>Simulated runs, seeded bugs and rings of the reference server</description>
   <properties>
     <assay.module>dev.assay.testbed</assay.module>
-    <test.forks>${long.test.forks}</test.forks>
     <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>
