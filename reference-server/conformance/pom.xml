@@ -77,9 +77,15 @@
       <version>${curator.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For the cases that use ZooKeeper's client on Netty. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
