@@ -7,24 +7,21 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
-import java.util.Collections;
+import dev.assay.core.view.StatusPoller;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls every node's status throughout a run, awaits the cluster's health, and records each new
- * leader. An unanswered query is repeated after a timeout. Late polls are recorded too.
+ * Keeps every node's status fresh throughout a run, awaits the cluster's health, and records each
+ * new leader. Late polls are recorded too.
  */
 final class StatusWatch implements ClusterView.Listener {
   private static final long CALM_NANOS = 250_000_000;
   private static final long KEEN_NANOS = 100_000_000;
   private static final long SPARING_NANOS = 2_000_000_000;
-  private static final long GIVE_UP_NANOS = 3_000_000_000L;
 
   /** A poll this late shows that the machine is overloaded, which also affects the nodes. */
   private static final long LATE_NANOS = 250_000_000;
@@ -39,10 +36,6 @@ final class StatusWatch implements ClusterView.Listener {
   private final Journal journal;
   private List<String> nodes;
 
-  /** When each node was last asked. */
-  private final Map<String, Long> asked = new TreeMap<>();
-
-  private final Set<String> unanswered = new TreeSet<>();
   private boolean stopped;
   private boolean sparing;
   private boolean sharing;
@@ -59,6 +52,7 @@ final class StatusWatch implements ClusterView.Listener {
     this.nodes = view.groups().all();
     this.journal = journal;
     view.listen(this);
+    view.poller().onAnswer(this::answered);
   }
 
   @Override
@@ -109,18 +103,16 @@ final class StatusWatch implements ClusterView.Listener {
     sparesStopped = true;
   }
 
-  private boolean isSpared(String node, long ageNanos) {
-    if (sharing && keen == null) {
-      return view.answer(node, driver.now() - SPARING_NANOS).isPresent();
+  private boolean isDue(String node, long ageNanos) {
+    if (keen == null) {
+      return ageNanos >= (sparing || sharing ? SPARING_NANOS : CALM_NANOS);
     }
-    if (!sparing || ageNanos >= SPARING_NANOS) {
-      return false;
-    }
-    return keen == null
+    return !sparing
+        || ageNanos >= SPARING_NANOS
         || nodes.stream()
             .filter(each -> !view.is(each, 0, NodeStatus::serves))
             .limit(1)
-            .anyMatch(first -> !first.equals(node));
+            .allMatch(node::equals);
   }
 
   void stop() {
@@ -195,33 +187,24 @@ final class StatusWatch implements ClusterView.Listener {
       journal.event(Events.LATE, Map.of("millis", late / 1_000_000));
     }
     // Answers that take longer than a tick could otherwise never all be complete at once.
-    boolean aligning = keen != null && healthy(keen.sinceNanos()) && !unanswered.isEmpty();
-    for (String node : nodes) {
-      if (sparesStopped && sharing && keen == null && !view.reach().runs(node)) {
-        continue;
-      }
-      Long before = asked.get(node);
-      if (before == null
-          || (!unanswered.contains(node) && !aligning && !isSpared(node, now - before))
-          || now - before >= GIVE_UP_NANOS) {
-        asked.put(node, now);
-        unanswered.add(node);
-        view.ask(node, () -> answered(node, now));
-      }
-    }
+    boolean aligning =
+        keen != null && healthy(keen.sinceNanos()) && !view.poller().haveAnswered(nodes);
+    boolean allNodes = !(sparesStopped && sharing && keen == null);
+    var _ =
+        view.poller()
+            .poll(
+                nodes.stream().filter(node -> allNodes || view.reach().runs(node)).toList(),
+                (node, age) -> !aligning && isDue(node, age));
     long pause = keen == null && !sparing ? CALM_NANOS : KEEN_NANOS;
     due = now + pause;
     driver.at(due, this::tick);
   }
 
-  private void answered(String node, long askedNanos) {
-    if (stopped || asked.getOrDefault(node, askedNanos) != askedNanos) {
-      return;
-    }
-    unanswered.remove(node);
+  private void answered() {
     Watching watching = keen;
-    if (watching != null
-        && Collections.disjoint(nodes, unanswered)
+    if (!stopped
+        && watching != null
+        && view.poller().haveAnswered(nodes)
         && healthy(watching.sinceNanos())) {
       keen = null;
       watching.healthy().run();
@@ -251,7 +234,7 @@ final class StatusWatch implements ClusterView.Listener {
     Map<String, String> all = new TreeMap<>();
     Map<String, String> idle = new TreeMap<>();
     for (String node : nodes) {
-      NodeStatus answer = status(node, driver.now() - 2 * GIVE_UP_NANOS);
+      NodeStatus answer = status(node, driver.now() - 2 * StatusPoller.GIVE_UP_NANOS);
       String detail = answer == null ? "" : answer.detail().strip().replaceAll("\\s+", " ");
       String said = state(answer) + (detail.isEmpty() ? "" : " (" + detail + ")");
       all.put(node, said);

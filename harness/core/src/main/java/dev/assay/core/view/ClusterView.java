@@ -38,6 +38,7 @@ public final class ClusterView {
   private final Cluster cluster;
   private final NodeGroups groups;
   private final Reachability reach;
+  private final StatusPoller poller = new StatusPoller(this);
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Listener> listeners = new ArrayList<>();
 
@@ -148,6 +149,10 @@ public final class ClusterView {
 
   public Reachability reach() {
     return reach;
+  }
+
+  public StatusPoller poller() {
+    return poller;
   }
 
   public void listen(Listener listener) {

@@ -73,8 +73,7 @@ public final class Elections implements ClusterView.Listener {
     /** Since when it can reach a quorum; -1 if it cannot. */
     private long connectedNanos = -1;
 
-    private boolean asking;
-    private long askedNanos;
+    private boolean wanted;
     private long activeNanos;
     private long messages;
     private long sentBefore;
@@ -118,7 +117,7 @@ public final class Elections implements ClusterView.Listener {
   /** Asks these nodes for their status at the next {@link #poll}. */
   public void askSoon(List<String> names) {
     followVoters();
-    names.forEach(name -> voter(name).askedNanos = driver.now() - QUIET_CALM_NANOS);
+    names.forEach(name -> voter(name).wanted = true);
   }
 
   /**
@@ -131,39 +130,46 @@ public final class Elections implements ClusterView.Listener {
     voter(name).stirredNanos = driver.now();
   }
 
-  private boolean isDue(String name, Voter node, long now) {
+  private boolean isDue(String name, long age) {
+    Voter node = voter(name);
+    long now = driver.now();
     boolean candidate = !led && reach.reachesQuorum(name);
-    long age = now - node.askedNanos;
+    long askedNanos = now - age;
     boolean slow = pace.nanos() > SLOW_NANOS || (lostNanos >= 0 && now - lostNanos > SLOW_NANOS);
     boolean prompt = !slow || node.queries < MOST_PROMPT_QUERIES || age >= SPACED_NANOS;
     if (seesEvents) {
       boolean awaited = candidate || !view.is(name, 0, NodeStatus::reachable);
 
-      return node.stirredNanos >= node.askedNanos
+      return node.stirredNanos >= askedNanos
           ? (candidate && prompt) || age >= STIRRED_CALM_NANOS
           : age >= (awaited ? QUIET_KEEN_NANOS : QUIET_CALM_NANOS);
     }
-    long messages = candidate ? sent(name) + received(name) : node.messages;
-    node.activeNanos = messages == node.messages ? node.activeNanos : now;
-    node.messages = messages;
     return age >= (candidate ? KEEN_NANOS : CALM_NANOS)
-        || (candidate && prompt && node.askedNanos < node.activeNanos + ACTIVE_NANOS);
+        || (candidate && prompt && askedNanos < node.activeNanos + ACTIVE_NANOS);
   }
 
   /** Sends the queries that are due. */
   public void poll() {
-    long now = driver.now();
-    boolean reportsRoles = view.reportsRoles();
-    voters.forEach((name, node) -> {
-      boolean due = isDue(name, node, now);
-      if (due && reportsRoles && !node.asking && reach.runs(name)) {
-        node.asking = true;
-        node.askedNanos = now;
-        node.queries = led ? 0 : node.queries + 1;
+    if (!view.reportsRoles()) {
+      return;
+    }
+    List<String> running = voters.keySet().stream().filter(reach::runs).toList();
+    if (!led && !seesEvents) {
+      running.stream().filter(reach::reachesQuorum).forEach(this::noteMessages);
+    }
+    StatusPoller.Need need = (name, age) -> voter(name).wanted || isDue(name, age);
+    for (String name : view.poller().poll(running, need)) {
+      Voter node = voter(name);
+      node.wanted = false;
+      node.queries = led ? 0 : node.queries + 1;
+    }
+  }
 
-        view.ask(name, () -> node.asking = false);
-      }
-    });
+  private void noteMessages(String name) {
+    Voter node = voter(name);
+    long messages = sent(name) + received(name);
+    node.activeNanos = messages == node.messages ? node.activeNanos : driver.now();
+    node.messages = messages;
   }
 
   /** Notes an acknowledged write; {@code answeredBy} is its node, if the client named one. */

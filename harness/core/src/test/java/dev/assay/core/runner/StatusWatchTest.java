@@ -54,7 +54,7 @@ final class StatusWatchTest {
   void aSharingWatchAsksOnlyTheNodesThatOthersNeglect() {
     watch.shareAnswers(true);
     watch.start();
-    turns.after(SECOND, () -> view.ask("n1", () -> {}));
+    turns.after(SECOND, () -> view.poller().poll(List.of("n1"), (_, _) -> true));
     var _ = world.driver.runUntil(() -> false, 2_600 * MILLI);
 
     assertThat(world.cluster.queried).containsExactly("n1", "n2", "n3", "n1", "n2", "n3");
