@@ -5,7 +5,7 @@ subject: client
 programs: [java, redis-server]
 port: 6379
 settings:
-  release: 7.2.0  # after ../prepare spring-redis RELEASE
+  release: 7.2.1  # after ../prepare spring-redis RELEASE
   type: [PUB_SUB_LOCK, SPIN_LOCK]  # how a waiter learns of a release
 command: >
   exec redis-server --bind {{host}} --port {{port}} --dir {{data}} --protected-mode no

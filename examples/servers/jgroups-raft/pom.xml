@@ -4,11 +4,14 @@
   <groupId>example</groupId>
   <artifactId>jgroups-raft-node</artifactId>
   <version>1</version>
+  <properties>
+    <release>1.1.6.Final</release>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups-raft</artifactId>
-      <version>1.0.14.Final</version>
+      <version>${release}</version>
     </dependency>
   </dependencies>
 </project>

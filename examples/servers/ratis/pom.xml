@@ -4,26 +4,30 @@
   <groupId>example</groupId>
   <artifactId>ratis</artifactId>
   <version>1</version>
+  <properties>
+    <!-- The latest release that includes ratis-metrics-default. -->
+    <release>3.3.0</release>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
-      <version>3.1.3</version>
+      <version>${release}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-grpc</artifactId>
-      <version>3.1.3</version>
+      <version>${release}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>3.1.3</version>
+      <version>${release}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>2.0.7</version>
+      <version>2.0.20</version>
     </dependency>
   </dependencies>
 </project>
