@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * holding integers, ASCII strings without escapes, keywords, lists, maps and sets of numbers. It
  * reports no errors but declines any other line, which goes to the full parser. That parser must
  * read every accepted line identically. Used by one thread.
+ *
+ * <p>Without it, a check of 500,000 register operations takes half as long again for JSON lines
+ * (5.2 instead of 3.5 s), and twice as long for EDN (medians of three, on two cores).
  */
 public final class LineScanner {
   private static final int DEEPEST = 20;

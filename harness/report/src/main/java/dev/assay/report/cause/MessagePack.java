@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a MessagePack map with named fields, as {@code {Term=3 Success=true}}. */
+/**
+ * Reads a MessagePack map with named fields, as {@code {Term=3 Success=true}}. The library
+ * msgpack-core would make Java print a warning about {@code Unsafe} in every test that uses Assay.
+ */
 final class MessagePack {
   private static final int DEEPEST = 8;
   private static final String NIL = "nil";

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads Protocol Buffers without a schema, as {@code {1:3 4:"key"}}. Zeros are left out. */
+/**
+ * Guesses where a message of Protocol Buffers lies in other bytes, and shows it without a schema,
+ * as {@code {1:3 4:"key"}}. Zeros are left out. The harness has no protobuf-java, since that would
+ * replace the version that a plugin's gRPC client brings.
+ */
 final class Protobuf {
   /** Other data often passes for fewer fields. */
   private static final int LEAST_FIELDS = 3;
