@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +45,7 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
   private static final int MOST_OPERATIONS = 6;
   private static final int LONGEST_STEP = 300;
   private static final int LONGEST_VALUE = 60;
+  private static final Pattern STORED_KNOWN_ISSUE = Pattern.compile("^Known issue in (.+?): (.+)");
 
   /** A client's library answers these by itself. */
   private static final List<String> OF_LIBRARY = List.of("discover", "view", "alive");
@@ -75,13 +77,24 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
               .collect(Collectors.toSet());
       List<Entry> evidence = history.stream().filter(it -> lines.contains(it.index())).toList();
       List<Remark> remarks = new ArrayList<>(CircumstanceFinder.around(evidence, history));
-      if (violation.has("knownIssue")) {
-        remarks.add(JSON.treeToValue(violation.get("knownIssue"), Remark.KnownIssue.class));
-      }
+      knownIssue(violation).ifPresent(remarks::add);
       return of(remarks, evidence);
     } catch (IOException | JacksonException | HistoryException _) {
       return NONE;
     }
+  }
+
+  /** A verdict stored before 2.0 has it only as a line of the story. */
+  static Optional<Remark.KnownIssue> knownIssue(JsonNode violation) {
+    if (violation.has("knownIssue")) {
+      return Optional.of(JSON.treeToValue(violation.get("knownIssue"), Remark.KnownIssue.class));
+    }
+    return violation
+        .path("story")
+        .valueStream()
+        .flatMap(line -> STORED_KNOWN_ISSUE.matcher(line.asString("")).results())
+        .map(found -> new Remark.KnownIssue(found.group(1), found.group(2)))
+        .findFirst();
   }
 
   /** The violated guarantee that gives the text its reason, or else the first one. */

@@ -25,12 +25,20 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class FindingStepsTest {
   @TempDir private Path folder;
 
   private static List<String> steps(List<? extends Remark> remarks, List<Entry> evidence) {
     return FindingSteps.of(remarks, evidence).sentences();
+  }
+
+  @Test
+  void aKnownIssueIsReadFromTheStoryOfAnOlderVerdict() {
+    String stored = "{\"story\": [\"n1 exited.\", \"Known issue in etcd: it loses: a file.\"]}";
+    assertThat(FindingSteps.knownIssue(JsonMapper.shared().readTree(stored)))
+        .contains(new Remark.KnownIssue("etcd", "it loses: a file."));
   }
 
   @Test
