@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,10 +20,6 @@ import java.util.stream.Stream;
  * asked} is the user's timing; with {@code limitGiven}, the limit is the user's and must not grow.
  */
 public record FaultFit(FaultPolicy asked, boolean limitGiven) {
-  /** The beginning of the note on a run that is too short for a failover. */
-  public static final String SHORTENED =
-      "faults were shortened and may end before the system fails over: ";
-
   /** Keeps the time limit and requests no timing. */
   public static final FaultFit NONE = new FaultFit(FaultPolicy.DEFAULT, true);
 
@@ -137,14 +134,29 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             : timed);
   }
 
+  /** A schedule sets its own times and targets. */
+  private static boolean isDrawn(RunDescription run) {
+    return !ActionNames.without(run.spec().faults()).isEmpty() && !Plan.of(run.plan()).isSchedule();
+  }
+
+  /** The warning for a run whose faults are too short for a failover. */
+  public static Optional<String> shortening(RunDescription run, FaultPolicy usual) {
+    FaultPolicy policy = run.spec().faultPolicy();
+    boolean slow = usual.duration().leastMillis() > DURATION.mostMillis();
+    if (!slow || !policy.swarm().isEmpty() || policy.paced() || !isDrawn(run)) {
+      return Optional.empty();
+    }
+    int named = Shortlist.named(run.faultWords(), run.spec().faults()).size();
+    return Optional.of(
+        "faults were shortened and may end before the system fails over: "
+            + noRoom(usual, run.spec(), named));
+  }
+
   /** Notes on a run's faults to print before it starts, one line each. */
-  public static List<String> notes(RunDescription run, FaultPolicy usual) {
+  public static List<String> notes(RunDescription run) {
     RunSpec spec = run.spec();
     FaultPolicy policy = spec.faultPolicy();
     List<String> notes = new ArrayList<>();
-    // A schedule sets its own times and targets.
-    boolean drawn =
-        !ActionNames.without(spec.faults()).isEmpty() && !Plan.of(run.plan()).isSchedule();
     if (!policy.swarm().isEmpty()) {
       return policy.keepsData() ? List.of() : List.of(NO_DATA);
     }
@@ -153,11 +165,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
           "each fault lasts %s, with %s between faults; the run lasts %s"
               .formatted(
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
-    } else if (usual.duration().leastMillis() > DURATION.mostMillis() && drawn) {
-      int named = Shortlist.named(run.faultWords(), spec.faults()).size();
-      notes.add(SHORTENED + noRoom(usual, spec, named));
     }
-    if (!policy.keepsData() && drawn) {
+    if (!policy.keepsData() && isDrawn(run)) {
       notes.add(NO_DATA);
     }
     long flapping =

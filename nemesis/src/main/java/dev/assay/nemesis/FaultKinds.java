@@ -4,6 +4,7 @@ import static dev.assay.history.fault.FaultKind.GROUPS;
 import static dev.assay.history.fault.FaultNames.NONE;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.checker.RefusedName;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
@@ -282,16 +283,24 @@ public final class FaultKinds {
         "--faults none cannot be combined with other faults: " + words);
     Set<String> kinds = new TreeSet<>();
     for (String word : words) {
-      List<String> possible = possible(word, nodes, means);
-      if (GROUPS.contains(QualifiedName.parse(word).word())) {
-        Arguments.refuse(
-            possible.isEmpty(), "no fault of the group %s is possible here".formatted(word));
-      } else if (!word.equals(NONE)) {
-        requirePossible(QualifiedName.parse(word), nodes, means);
+      try {
+        kinds.addAll(required(word, nodes, means));
+      } catch (IllegalArgumentException refusal) {
+        throw new RefusedName(word, String.valueOf(refusal.getMessage()));
       }
-      kinds.addAll(possible);
     }
     return List.copyOf(kinds);
+  }
+
+  private static List<String> required(String word, int nodes, Means means) {
+    List<String> possible = possible(word, nodes, means);
+    if (GROUPS.contains(QualifiedName.parse(word).word())) {
+      Arguments.refuse(
+          possible.isEmpty(), "no fault of the group %s is possible here".formatted(word));
+    } else if (!word.equals(NONE)) {
+      requirePossible(QualifiedName.parse(word), nodes, means);
+    }
+    return possible;
   }
 
   /**

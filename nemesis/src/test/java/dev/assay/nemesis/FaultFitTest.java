@@ -117,9 +117,9 @@ class FaultFitTest {
     assertThat(spec).isEqualTo(fitted(FREE, FaultFit.usual(5_000, true), MIXED, 3, 30, 1));
     assertThat(spec.faultPolicy()).isEqualTo(FaultPolicy.DEFAULT);
     assertThat(
-            FaultFit.notes(
+            FaultFit.shortening(
                 new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of()), usual))
-        .singleElement()
+        .get()
         .asString()
         .endsWith(
             "is too short for a fault lasting 66s-90s, spaced 12s-24s apart: use --time-limit"
@@ -173,15 +173,13 @@ class FaultFitTest {
   void aScheduleGetsNoNotesOnTheTimesAndTargetsOfDrawnFaults() {
     FaultPolicy usual = FaultFit.usual(60_000, false);
     RunSpec spec = fitted(FaultFit.NONE, usual, MIXED, 3, 30, 1);
-    assertThat(
-            FaultFit.notes(
-                new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of()), usual))
-        .hasSize(2);
-    var schedule = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanCodec.STEPWISE, true)));
-    assertThat(
-            FaultFit.notes(
-                new RunDescription(spec, MIXED, "", Map.of(), schedule, Map.of()), usual))
-        .isEmpty();
+    var drawn = new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of());
+    assertThat(FaultFit.notes(drawn)).hasSize(1);
+    assertThat(FaultFit.shortening(drawn, usual)).isPresent();
+    var steps = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanCodec.STEPWISE, true)));
+    var schedule = new RunDescription(spec, MIXED, "", Map.of(), steps, Map.of());
+    assertThat(FaultFit.notes(schedule)).isEmpty();
+    assertThat(FaultFit.shortening(schedule, usual)).isEmpty();
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.assay.engine;
 
 import static dev.assay.core.run.Arguments.require;
 
+import dev.assay.checker.RefusedName;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.PlanCodec;
@@ -228,15 +229,14 @@ public final class FaultSchedule {
    * system knows its actions, groups and workloads.
    */
   public UsageException located(UsageException refusal) {
-    List<String> words =
-        List.of(
-            String.valueOf(refusal.getMessage()).split("; expected", 2)[0].split("[^\\w-]+", -1));
-    if (get("workload").filter(words::contains).isPresent() && words.contains("workload")) {
+    if (!(refusal.getCause() instanceof RefusedName refused)) {
+      return refusal;
+    }
+    if (get("workload").filter(refused.name()::equals).isPresent()) {
       return new UsageException(at(keyLines.getOrDefault("workload", 0), refusal.getMessage()));
     }
     for (int at = 0; at < steps.size(); at++) {
-      if (kinds(steps.get(at))
-          .anyMatch(it -> words.contains(it.group().isEmpty() ? it.word() : it.group()))) {
+      if (kinds(steps.get(at)).anyMatch(it -> it.toString().equals(refused.name()))) {
         return new UsageException(at(stepLines.get(at).number(), refusal.getMessage()));
       }
     }

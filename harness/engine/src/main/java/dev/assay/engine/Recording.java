@@ -43,10 +43,10 @@ public record Recording(
 
   public void announce() {
     RunSpec spec = run.spec();
-    listener.notice("run " + files.folder() + ", seed " + spec.seed());
+    listener.heading("run " + files.folder() + ", seed " + spec.seed());
     SystemLabel system = SystemLabel.of(spec.system(), run.versions());
     if (!system.version().isEmpty() && !spec.system().equals(RepeatCommand.DEFAULT_SYSTEM)) {
-      listener.notice("system: " + system.name() + " " + system.version());
+      listener.heading("system: " + system.name() + " " + system.version());
     }
     if (NodeVersions.namedIn(spec.settings())
         && !spec.faults().contains(ActionKind.UPGRADE.word())) {
@@ -54,6 +54,7 @@ public record Recording(
     }
     listener.logTo(files.log());
     test.faults().notice().lines().forEach(listener::notice);
-    FaultFit.notes(run, test.means().usual()).forEach(listener::notice);
+    FaultFit.shortening(run, test.means().usual()).ifPresent(listener::tooShort);
+    FaultFit.notes(run).forEach(listener::notice);
   }
 }

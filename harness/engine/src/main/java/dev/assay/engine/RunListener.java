@@ -20,6 +20,16 @@ public interface RunListener {
     }
   }
 
+  /** Reports a line that says which run begins. Must not throw. */
+  default void heading(String line) {
+    notice(line);
+  }
+
+  /** Reports in one line that the run is too short for its faults. Must not throw. */
+  default void tooShort(String line) {
+    notice(line);
+  }
+
   /** The interval between progress lines. */
   default Duration statusEvery() {
     return Duration.ofSeconds(5);

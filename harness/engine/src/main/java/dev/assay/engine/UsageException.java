@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.KnownNames;
+import dev.assay.checker.RefusedName;
 import java.util.Collection;
 import java.util.function.Supplier;
 
@@ -32,7 +33,7 @@ public final class UsageException extends RuntimeException {
   }
 
   public static UsageException unknown(String what, String name, Collection<String> known) {
-    return new UsageException(KnownNames.unknown(what, name, known));
+    return new UsageException(new RefusedName(name, KnownNames.unknown(what, name, known)));
   }
 
   /** Returns an option's value, or throws if it is outside the inclusive range. */

@@ -3,6 +3,7 @@ package dev.assay.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.RefusedName;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.define.RunRequest;
@@ -104,15 +105,16 @@ class ScheduleNoticesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "unknown workload regster; expected one of: kill, 's, line 1: '",
-    "unknown fault action-compcat; expected one of: kill, 's, line 3: '",
-    "unknown group zk, 's, line 4: '",
-    "--nodes must be positive, ''"
+    "regster, 's, line 1: '",
+    "action-compcat, 's, line 3: '",
+    "zk:pause, 's, line 4: '",
+    "another, ''"
   })
-  void aRefusalByTheSystemGetsTheLineThatItIsAbout(String message, String place) {
+  void aRefusalByTheSystemGetsTheLineThatItIsAbout(String name, String place) {
     FaultSchedule schedule =
         FaultSchedule.parse("s", "workload=regster\nkill 1 1\naction-compcat 1 1\nzk:pause 1 1");
-    assertThat(schedule.located(new UsageException(message))).hasMessage(place + message);
+    assertThat(schedule.located(new UsageException(new RefusedName(name, "no"))))
+        .hasMessage(place + "no");
   }
 
   @Test

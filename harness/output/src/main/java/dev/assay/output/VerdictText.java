@@ -16,7 +16,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /** Prints the verdict of a run. */
 public final class VerdictText {
@@ -62,8 +61,7 @@ public final class VerdictText {
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
       boolean failover = each.name().equals("progress") && each.verdict() == Verdict.VALID;
       if (!(tried && (failover || (each.name().equals("recovers") && each.untested())))) {
-        guarantee(
-            each, name(each, judgement), reason(each, judgement), TerminalText::line, out, screen);
+        guarantee(each, name(each, judgement), reason(each, judgement), out, screen);
       }
     }
     printCounts(judgement, out);
@@ -121,32 +119,22 @@ public final class VerdictText {
     broken.forEach(each -> each.lines().forEach(line -> out.println(TerminalText.line(line))));
   }
 
-  /** Lists guarantees; {@code cutOff} qualifies "valid", and {@code shown} escapes each text. */
-  public static void guarantees(Judgement judgement, boolean cutOff, UnaryOperator<String> shown) {
+  /** Lists guarantees; {@code cutOff} qualifies "valid". */
+  public static void guarantees(Judgement judgement, boolean cutOff) {
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
       boolean partial = cutOff && each.verdict() == Verdict.VALID && !each.untested();
       String scope = partial ? "Until the recording broke off: " : "";
       guarantee(
-          each,
-          name(each, judgement),
-          scope + reason(each, judgement),
-          shown,
-          System.out,
-          Screen.OUT);
+          each, name(each, judgement), scope + reason(each, judgement), System.out, Screen.OUT);
     }
   }
 
   private static void guarantee(
-      Guarantee row,
-      String name,
-      String reason,
-      UnaryOperator<String> shown,
-      PrintStream out,
-      Screen screen) {
+      Guarantee row, String name, String reason, PrintStream out, Screen screen) {
     String word = "%-8s".formatted(row.shownVerdict());
     String verdict = row.untested() ? word : screen.coloured(row.verdict(), word);
-    out.printf("  %s %s %s%n", name, verdict, shown.apply(reason));
-    row.story().forEach(each -> out.println("      " + shown.apply(each)));
+    out.printf("  %s %s %s%n", name, verdict, TerminalText.line(reason));
+    row.story().forEach(each -> out.println("      " + TerminalText.line(each)));
   }
 
   /** Pads the name to the longest one, so that the verdicts line up. */

@@ -4,6 +4,7 @@ import dev.assay.plugin.program.Answers;
 import dev.assay.plugin.program.ClientProcess;
 import dev.assay.plugin.program.Completion;
 import dev.assay.plugin.program.Greeting;
+import dev.assay.plugin.program.ReportedError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -175,9 +176,10 @@ public final class ProgramClient implements OwnClient, OperationClient {
     String error = completion.error();
     String message = NotDoneException.REFUSALS.contains(error) ? error : completion.report();
     Boolean answered = completion.answered();
-    return answered == null
-        ? new NotDoneException(message)
-        : new NotDoneException(message, answered);
+    NotDoneException failure =
+        answered == null ? new NotDoneException(message) : new NotDoneException(message, answered);
+    failure.initCause(new ReportedError(error));
+    return failure;
   }
 
   @Override

@@ -128,7 +128,7 @@ final class StatementsTest {
         .contains("kill of n1, n2, until 1.300 s", "n2 is down from 1.000 s to 1.300 s")
         .containsPattern("Faults proven</dt>\\s*<dd>1 of 1");
     assertThat(NodeStory.of(RunHistory.of(history)).getFirst().reigns())
-        .containsExactly(new NodeStory.Reign(100_000_000, 1_000_000_000, ""));
+        .containsExactly(new NodeStory.Reign(100_000_000, 1_000_000_000, List.of()));
   }
 
   @Test

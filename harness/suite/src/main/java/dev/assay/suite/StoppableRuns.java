@@ -43,6 +43,11 @@ final class StoppableRuns implements RunListener {
   }
 
   @Override
+  public void heading(String line) {
+    outer.heading(line);
+  }
+
+  @Override
   public void status(String line) {
     outer.status(line);
   }

@@ -5,6 +5,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.ReadHistory;
@@ -95,9 +96,14 @@ public record UnknownInitialValue(
     if (!strict) {
       return Guarantee.unknown(
           invalid.name(),
-          ("The verdict depends on the initial value: the %s at index %d shows %s, which no client"
+          ("The verdict depends on the initial value: the %s at %s shows %s, which no client"
                   + " had written. If that was the initial value, pass %s; if not, --initial %s.")
-              .formatted(value.by().f(), value.by().returnIndex(), shown, option, nothing));
+              .formatted(
+                  value.by().f(),
+                  HistoryException.place(value.by().returnIndex()),
+                  shown,
+                  option,
+                  nothing));
     }
     String hint = "If %s was the initial value, pass %s.".formatted(shown, option);
     return invalid.followedBy(List.of(hint));

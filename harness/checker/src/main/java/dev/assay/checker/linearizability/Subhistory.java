@@ -1,5 +1,6 @@
 package dev.assay.checker.linearizability;
 
+import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linearizability.Decider.Decision;
 import dev.assay.checker.model.Model;
@@ -121,7 +122,8 @@ final class Subhistory<S, C> {
     }
 
     private static String at(OperationRecord operation, String why) {
-      return "the operation at index %d %s".formatted(operation.invokeIndex(), why);
+      return "the operation at %s %s"
+          .formatted(HistoryException.place(operation.invokeIndex()), why);
     }
   }
 }

@@ -207,9 +207,9 @@ class AppendCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
-        .contains("index 0: unknown operation push; a list supports append and read");
-    assertThat(judge("1 - invoke append -").reason()).contains("index 0: each append needs");
+        .contains("line 1: unknown operation push; a list supports append and read");
+    assertThat(judge("1 - invoke append -").reason()).contains("line 1: each append needs");
     assertThat(judge("1 - invoke read -\n1 - ok read - 1").reason())
-        .contains("index 1: the value of read is not a list");
+        .contains("line 2: the value of read is not a list");
   }
 }

@@ -191,12 +191,12 @@ class BankCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge(OPENED + read("{'a':'x','b':1}")).reason())
-        .contains("index 3: the balance a of read is not a number");
+        .contains("line 4: the balance a of read is not a number");
     assertThat(judge(OPENED + read("{'a':9223372036854775807,'b':1}")).reason())
         .contains("the balances exceed 64 bits");
     assertThat(judge("1 - invoke deposit - 4").reason())
-        .contains("index 0: unknown operation deposit; a bank supports open");
+        .contains("line 1: unknown operation deposit; a bank supports open");
     assertThat(judge("1 - invoke open - {'accounts':[]}\n" + read("{'a':1}")).reason())
-        .contains("index 0: the field accounts of an open must be a non-empty list");
+        .contains("line 1: the field accounts of an open must be a non-empty list");
   }
 }

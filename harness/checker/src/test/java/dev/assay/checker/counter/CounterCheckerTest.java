@@ -226,10 +226,10 @@ class CounterCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke read -\n1 - ok read - 'a'").reason())
-        .isEqualTo("The history cannot be checked: index 1: the value of read is not a number");
+        .isEqualTo("The history cannot be checked: line 2: the value of read is not a number");
     assertThat(judge("1 - invoke add -").reason())
-        .contains("index 0: unknown operation add; expected increase or read");
+        .contains("line 1: unknown operation add; expected increase or read");
     assertThat(judge("1 - invoke read -\n1 - ok read - 9999999999999").reason())
-        .contains("index 1: the read returned 9999999999999, outside -2^40 to 2^40");
+        .contains("line 2: the read returned 9999999999999, outside -2^40 to 2^40");
   }
 }

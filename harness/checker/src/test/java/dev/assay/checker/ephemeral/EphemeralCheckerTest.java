@@ -330,13 +330,13 @@ class EphemeralCheckerTest {
   @Test
   void refusesUnknownOperations() {
     assertThat(judge("1 0xa invoke add - 'a'").reason())
-        .contains("index 0: unknown operation add; expected one of: die, leave, list");
+        .contains("line 1: unknown operation add; expected one of: die, leave, list");
     assertThat(judge("1 0xa invoke own -").reason())
-        .contains("index 0: the operation 'own' has no value");
+        .contains("line 1: the operation 'own' has no value");
     assertThat(judge("1 0xa invoke own - 'a'\n2 0xb invoke own - 'a'").reason())
-        .contains("index 1: the id a was used before");
+        .contains("line 2: the id a was used before");
     assertThat(judge("1 0xa invoke list -\n1 0xa ok list - 'a'").reason())
-        .contains("index 1: a list operation must return a list");
+        .contains("line 2: a list operation must return a list");
   }
 
   @Test

@@ -308,7 +308,7 @@ class LockCheckersTest {
                 .reason())
         .contains("no holder proved that its session was still alive");
     assertThat(exclusion("1 - invoke acquire -\n1 - ok acquire - 7").reason())
-        .contains("index 1: the value of acquire is not a map");
+        .contains("line 2: the value of acquire is not a map");
     assertThat(exclusion("1 - invoke read -").reason())
         .contains("expected acquire, alive, release");
   }

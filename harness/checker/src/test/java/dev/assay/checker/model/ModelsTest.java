@@ -102,7 +102,7 @@ class ModelsTest {
     then(0, "sync", Map.of("path", "/a"), Map.of("path", "/a"));
     assertThatThrownBy(() -> new ZnodeModel().interpret(Operations.ofClients(entries).getFirst()))
         .isInstanceOf(HistoryException.class)
-        .hasMessage("index 0: a znode tree does not support the operation sync");
+        .hasMessage("line 1: a znode tree does not support the operation sync");
     assertThat(judge(new ZnodeModel())).isEqualTo(Verdict.UNKNOWN);
   }
 

@@ -292,10 +292,10 @@ class QueueCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
-        .contains("index 0: unknown operation push; a queue supports enqueue, dequeue, drain");
-    assertThat(judge("1 - invoke enqueue -").reason()).contains("index 0: an enqueue has no");
+        .contains("line 1: unknown operation push; a queue supports enqueue, dequeue, drain");
+    assertThat(judge("1 - invoke enqueue -").reason()).contains("line 1: an enqueue has no");
     assertThat(judge("1 - invoke enqueue - 1\n2 - invoke enqueue - 1").reason())
-        .contains("index 1: the element was already enqueued");
+        .contains("line 2: the element was already enqueued");
     assertThat(judge("").reason()).isEqualTo("No element was both enqueued and dequeued.");
   }
 }

@@ -256,10 +256,10 @@ class ReplicaCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge(inspected(1, "'data':'x'")).reason())
-        .contains("index 1: a znode in the result has no path");
+        .contains("line 2: a znode in the result has no path");
     assertThat(judge(inspected(1, A.replace("5", "'5'"))).reason())
-        .contains("index 1: czxid of /a of inspect is not a number");
+        .contains("line 2: czxid of /a of inspect is not a number");
     assertThat(judge("1 - invoke read -").reason())
-        .contains("index 0: unknown operation read; the replicas workload supports change, look");
+        .contains("line 1: unknown operation read; the replicas workload supports change, look");
   }
 }

@@ -170,10 +170,10 @@ class SequenceCheckerTest {
   @Test
   void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke next -\n1 - ok next - 'a'").reason())
-        .isEqualTo("The history cannot be checked: index 1: the value of next is not a number");
+        .isEqualTo("The history cannot be checked: line 2: the value of next is not a number");
     assertThat(judge("1 - invoke add - 1").reason())
-        .contains("index 0: unknown operation add; expected next or drop");
+        .contains("line 1: unknown operation add; expected next or drop");
     assertThat(judge("1 - ok next - 1").reason())
-        .contains("index 0: this completion has no open invocation");
+        .contains("line 1: this completion has no open invocation");
   }
 }

@@ -322,12 +322,12 @@ class SessionOrderCheckerTest {
     for (String value : List.of("5", "[5]", "[['w','x']]", "[['w',1,2]]", "[['q','x']]")) {
       Guarantee guarantee = judge("1 0xa invoke burst - " + value);
       assertThat(guarantee.verdict()).as(value).isEqualTo(Verdict.UNKNOWN);
-      assertThat(guarantee.reason()).contains("cannot be checked: index 0");
+      assertThat(guarantee.reason()).contains("cannot be checked: line 1");
     }
     String invocation = "1 0xa invoke burst - [['r','x']]\n";
     for (String value :
         List.of("[['r','x',1,'ok']]", "[['r','x',1,'yes',2]]", "[['r','x',1,'ok','2']]")) {
-      assertThat(judge(invocation + "1 0xa ok burst - " + value).reason()).contains("index 1");
+      assertThat(judge(invocation + "1 0xa ok burst - " + value).reason()).contains("line 2");
     }
     assertThat(judge("1 0xa invoke read x").reason())
         .contains("unknown operation read; expected init or burst");

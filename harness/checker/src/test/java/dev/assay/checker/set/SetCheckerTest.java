@@ -195,13 +195,12 @@ class SetCheckerTest {
   void refusesAMalformedHistory() {
     line(EntryType.INVOKE, new Actor.Client(1), "remove", 1L, "n1");
     assertThat(judge().verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judge().reason())
-        .contains("index 0: unknown operation remove; expected add or read");
+    assertThat(judge().reason()).contains("line 1: unknown operation remove; expected add or read");
     entries.clear();
     line(EntryType.INVOKE, new Actor.Client(1), "read", null, "n1");
     line(EntryType.OK, new Actor.Client(1), "read", 1L, "n1");
     assertThat(judge().verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(judge().reason()).contains("index 1");
+    assertThat(judge().reason()).contains("line 2");
   }
 
   @Test

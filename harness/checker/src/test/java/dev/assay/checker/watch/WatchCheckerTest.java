@@ -386,13 +386,13 @@ class WatchCheckerTest {
   @Test
   void refusesUnknownOperations() {
     assertThat(judge("1 0xa invoke lock x").reason())
-        .contains("index 0: unknown operation lock; expected write");
-    assertThat(judge("1 0xa invoke observe -").reason()).contains("index 0: observe has no key");
+        .contains("line 1: unknown operation lock; expected write");
+    assertThat(judge("1 0xa invoke observe -").reason()).contains("line 1: observe has no key");
     assertThat(judge("1 0xa event watch x {'change':'moved'}").reason())
         .contains("unknown change type in the watch event");
     String invocation = "1 0xa invoke observe x\n";
     assertThat(judge(invocation + "1 0xa ok observe x {'value':5}").reason())
-        .contains("index 1: the result of observe has no version");
+        .contains("line 2: the result of observe has no version");
   }
 
   @Test

@@ -53,7 +53,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,8 +65,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "check")
 public final class CheckCommand extends Subcommand.WithJson {
   /** How checkers name an entry. Indexes begin with 0, and lines with 1. */
-  private static final Pattern INDEX = Pattern.compile("\\bindex (\\d{1,18})\\b");
-
   @Parameters(arity = "1..*", paramLabel = "FILE", descriptionKey = "files")
   private List<Path> files = List.of();
 
@@ -201,7 +198,7 @@ public final class CheckCommand extends Subcommand.WithJson {
         failure = failure.isEmpty() ? judgement.graph() : failure;
       } catch (NoInputException | UsageException unreadable) {
         String message = String.valueOf(unreadable.getMessage());
-        System.err.println("assay check: " + shown(message));
+        System.err.println("assay check: " + TerminalText.line(message));
         printJson(new Unreadable(file, message));
         codes.add(unreadable instanceof UsageException ? ExitCode.USAGE : ExitCode.NO_INPUT);
       } catch (OutOfMemoryError full) {
@@ -345,24 +342,27 @@ public final class CheckCommand extends Subcommand.WithJson {
   /** Lists every guarantee of a workload, but only the counterexample of a model. */
   private void print(Checked checked, Judgement judgement, List<Entry> entries, CheckOptions used) {
     String verdict = Screen.OUT.coloured(judgement.verdict(), checked.verdict());
-    headline(checked, judgement.operationsInAll().fail(), verdict, shown(checked.reason()));
+    headline(
+        checked, judgement.operationsInAll().fail(), verdict, TerminalText.line(checked.reason()));
     if (used.ofWorkload()) {
       boolean cutOff =
           Events.of(entries, Events.RUN).findAny().isPresent()
               && Events.of(entries, Events.END).findAny().isEmpty();
-      VerdictText.guarantees(judgement, cutOff, CheckCommand::shown);
+      VerdictText.guarantees(judgement, cutOff);
     } else {
       ReportOrder.withoutRepeats(judgement.guarantees()).stream()
           .filter(guarantee -> guarantee.verdict() != Verdict.VALID)
           .flatMap(guarantee -> guarantee.story().stream())
-          .forEach(each -> System.out.println("    " + shown(each)));
+          .forEach(each -> System.out.println("    " + TerminalText.line(each)));
     }
     checked
         .keys()
         .ifPresent(keys -> System.out.println("    " + keys.text(options.limits().allKeys())));
     judgement.outageWarning().ifPresent(text -> System.out.println("  " + text));
-    checked.assumed().ifPresent(each -> System.out.println("    assumed " + shown(each)));
-    checked.hints().forEach(each -> System.out.println("    hint: " + shown(each)));
+    checked
+        .assumed()
+        .ifPresent(each -> System.out.println("    assumed " + TerminalText.line(each)));
+    checked.hints().forEach(each -> System.out.println("    hint: " + TerminalText.line(each)));
   }
 
   private static void headline(Checked checked, long failed, String verdict, String reason) {
@@ -376,21 +376,12 @@ public final class CheckCommand extends Subcommand.WithJson {
         reason);
   }
 
-  /** The text for a terminal, with line numbers instead of indexes. */
-  private static String shown(String text) {
-    if (!text.contains("index ")) {
-      return TerminalText.line(text);
-    }
-    return TerminalText.line(
-        INDEX.matcher(text).replaceAll(index -> "line " + (Long.parseLong(index.group(1)) + 1)));
-  }
-
   private void writeReport(
       Path page, Checked checked, Judgement judgement, List<Entry> entries, String subject) {
     Map<String, String> remarks = new LinkedHashMap<>();
-    remarks.put("Assumed", shown(checked.assumed().orElse("")));
-    remarks.put("Hint", shown(String.join("; ", checked.hints())));
-    remarks.put("Notice", shown(String.join("; ", checked.notices())));
+    remarks.put("Assumed", TerminalText.line(checked.assumed().orElse("")));
+    remarks.put("Hint", TerminalText.line(String.join("; ", checked.hints())));
+    remarks.put("Notice", TerminalText.line(String.join("; ", checked.notices())));
     remarks.values().removeIf(String::isEmpty);
     List<String> words =
         Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();

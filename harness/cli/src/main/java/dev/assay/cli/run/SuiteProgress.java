@@ -52,13 +52,13 @@ final class SuiteProgress extends TerminalListener {
     return (done == 0 ? "at most " : "about ") + time + " left";
   }
 
-  /** Omits the lines that announce a run, and prints any other only once. */
+  @Override
+  public void heading(String line) {}
+
+  /** Prints each line only once. */
   @Override
   public synchronized void notice(String line) {
-    if (!line.startsWith("run ")
-        && !line.startsWith("system: ")
-        && seen.size() < MOST_NOTICES
-        && seen.add(line)) {
+    if (seen.size() < MOST_NOTICES && seen.add(line)) {
       super.notice(line);
     }
   }

@@ -21,7 +21,6 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.history.fault.ActionNames;
-import dev.assay.nemesis.FaultFit;
 import dev.assay.output.ExitCode;
 import dev.assay.output.Subcommand;
 import dev.assay.output.TerminalListener;
@@ -228,10 +227,6 @@ public final class TryCommand extends Subcommand {
   /** Omits the advice to run for longer, since the user cannot choose the length. */
   private static final class ShortRunListener extends TerminalListener {
     @Override
-    public synchronized void notice(String line) {
-      if (!line.startsWith(FaultFit.SHORTENED)) {
-        super.notice(line);
-      }
-    }
+    public void tooShort(String line) {}
   }
 }

@@ -14,10 +14,15 @@ public final class HistoryException extends RuntimeException {
     super(message, cause);
   }
 
+  /** How messages name the entry with this index: {@code line 1} for the first. */
+  public static String place(long index) {
+    return "line " + (index + 1);
+  }
+
   /** An exception that names a line; {@code what} is a {@link String#formatted} template. */
   @SuppressWarnings("AnnotateFormatMethod") // Its annotation would be one more library.
   public static HistoryException at(Entry line, String what, @Nullable Object... parts) {
-    return new HistoryException("index %d: ".formatted(line.index()) + what.formatted(parts));
+    return new HistoryException(place(line.index()) + ": " + what.formatted(parts));
   }
 
   /** An exception for an operation that is not one of the known ones. */

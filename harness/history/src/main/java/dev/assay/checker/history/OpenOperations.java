@@ -1,5 +1,7 @@
 package dev.assay.checker.history;
 
+import static dev.assay.checker.history.HistoryException.place;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -29,7 +31,7 @@ public final class OpenOperations {
   void advance(Entry entry) {
     if (entry.index() <= lastIndex) {
       inconsistent.accept(
-          entry, "this entry follows index %d, but indexes must increase".formatted(lastIndex));
+          entry, "this entry follows %s, but indexes must increase".formatted(place(lastIndex)));
     }
     lastIndex = entry.index();
   }
@@ -39,8 +41,8 @@ public final class OpenOperations {
     if (before != null) {
       inconsistent.accept(
           entry,
-          "process %s invokes an operation while its operation at index %d is still open"
-              .formatted(entry.actor(), before.invoke().index()));
+          "process %s invokes an operation while its operation at %s is still open"
+              .formatted(entry.actor(), place(before.invoke().index())));
     }
   }
 
@@ -58,8 +60,9 @@ public final class OpenOperations {
     if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
       inconsistent.accept(
           entry,
-          "the %s completed by process %s does not match the %s invoked by process %s at index %d"
-              .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
+          "the %s completed by process %s does not match the %s invoked by process %s at %s"
+              .formatted(
+                  entry.f(), entry.actor(), invoke.f(), invoke.actor(), place(invoke.index())));
     }
     return begun;
   }

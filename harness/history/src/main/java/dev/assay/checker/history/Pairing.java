@@ -66,7 +66,7 @@ final class Pairing {
 
   private void broken(Entry entry, String what) {
     if (contradiction.isEmpty()) {
-      contradiction = "index %d: %s".formatted(entry.index(), what);
+      contradiction = HistoryException.place(entry.index()) + ": " + what;
     }
   }
 }

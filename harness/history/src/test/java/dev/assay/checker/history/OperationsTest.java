@@ -66,7 +66,7 @@ class OperationsTest {
     assertThatThrownBy(() -> Operations.pair(entries))
         .isInstanceOf(HistoryException.class)
         .hasMessage(
-            "index 1: process 1 invokes an operation while its operation at index 0 is still open");
+            "line 2: process 1 invokes an operation while its operation at line 1 is still open");
     entries.clear();
     line(EntryType.OK, 1, "read", -1);
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("no open invocation");

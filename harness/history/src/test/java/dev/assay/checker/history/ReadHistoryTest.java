@@ -81,7 +81,7 @@ class ReadHistoryTest {
     ReadHistory packed = ReadHistory.packed(Stream.of(done));
     assertThat(packed.getFirst()).isEqualTo(done);
     for (Runnable ask : List.<Runnable>of(packed::ofClients, packed::byKey)) {
-      assertThatThrownBy(ask::run).hasMessage("index 0: this completion has no open invocation");
+      assertThatThrownBy(ask::run).hasMessage("line 1: this completion has no open invocation");
     }
   }
 }

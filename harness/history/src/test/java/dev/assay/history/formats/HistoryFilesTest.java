@@ -140,7 +140,7 @@ class HistoryFilesTest {
     assertThat(Operations.ofClients(split)).hasSize(1);
     assertThatThrownBy(() -> Independent.split(read(MAPS).entries()))
         .isInstanceOf(HistoryException.class)
-        .hasMessageContaining("index 0: not a [key value] pair");
+        .hasMessageContaining("line 1: not a [key value] pair");
   }
 
   /** The start, and then N copies of a text, which are not held in memory together. */

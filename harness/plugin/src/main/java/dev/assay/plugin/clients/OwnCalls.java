@@ -18,6 +18,7 @@ import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import dev.assay.plugin.OwnClient;
 import dev.assay.plugin.ProgramClient;
+import dev.assay.plugin.program.ReportedError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -172,7 +173,8 @@ public final class OwnCalls
    */
   private Outcome failure(NotDoneException surely) {
     String message = String.valueOf(surely.getMessage());
-    String word = message.replace("the client reports: ", "");
+    String word =
+        surely.getCause() instanceof ReportedError it ? String.valueOf(it.getMessage()) : message;
     boolean own = workload.refusals().contains(word);
     boolean answered = Objects.requireNonNullElse(surely.statedAnswer(), own);
     String prefix = NotDoneException.REFUSALS.contains(message) ? "" : Events.NOT_DONE;

@@ -1,5 +1,7 @@
 package dev.assay.report.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,13 @@ import org.jspecify.annotations.Nullable;
 public record NodeStory(String name, String group, List<Reign> reigns, List<Down> downs) {
 
   /** A period in which the node was seen as leader, or claimed to lead. */
-  public record Reign(long from, long to, String epoch) {}
+  public record Reign(long from, long to, @JsonIgnore List<String> epochs) {
+    /** The epochs as text; empty if the node reported none. */
+    @JsonProperty
+    public String epoch() {
+      return String.join(", ", epochs);
+    }
+  }
 
   /** From a node's death until it was started again. */
   public record Down(long from, long to, boolean provoked, String detail) {}
@@ -67,7 +74,7 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
     List<Reign> claims = new ArrayList<>();
     reigns.stream()
         .filter(it -> it.from < known)
-        .forEach(it -> claims.add(new Reign(it.from, Math.min(it.to, known), it.epoch)));
+        .forEach(it -> claims.add(new Reign(it.from, Math.min(it.to, known), it.epochs)));
     for (int at = 0; at < own.size(); at++) {
       if (leads(own.get(at))) {
         long from = own.get(at).time();
@@ -88,12 +95,12 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
     return state.subject().equals("leader") || state.subject().equals("standalone");
   }
 
-  private String epochs(long from, long to) {
+  private List<String> epochs(long from, long to) {
     return reigns.stream()
-        .filter(it -> it.from < to && it.to > from && !it.epoch.isEmpty())
-        .map(Reign::epoch)
+        .filter(it -> it.from < to && it.to > from)
+        .flatMap(it -> it.epochs.stream())
         .distinct()
-        .collect(Collectors.joining(", "));
+        .toList();
   }
 
   /** The reign at that time. */
@@ -148,7 +155,9 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
 
     private void dethrone(long now) {
       if (leader != null) {
-        node(leader).reigns.add(new Reign(leaderSince, now, epoch));
+        node(leader)
+            .reigns
+            .add(new Reign(leaderSince, now, epoch.isEmpty() ? List.of() : List.of(epoch)));
         leader = null;
       }
     }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Operations by kind and outcome, inside and outside of faults; leaders; faults by kind. */
 record ExercisedSection(PageModel model) {
@@ -41,11 +40,7 @@ record ExercisedSection(PageModel model) {
 
   private static String reigns(NodeStory node) {
     List<String> epochs =
-        node.reigns().stream()
-            .flatMap(it -> Stream.of(it.epoch().split(", ", -1)))
-            .filter(it -> !it.isEmpty())
-            .distinct()
-            .toList();
+        node.reigns().stream().flatMap(it -> it.epochs().stream()).distinct().toList();
     if (epochs.isEmpty()) {
       return node.name();
     }

@@ -178,7 +178,11 @@ public record PageData(
         Wording.visible(node.name()),
         Wording.visible(node.group()),
         node.reigns().stream()
-            .map(r -> new Reign(micros(r.from()), micros(r.to()), Wording.visible(r.epoch())))
+            .map(r ->
+                new Reign(
+                    micros(r.from()),
+                    micros(r.to()),
+                    r.epochs().stream().map(Wording::visible).toList()))
             .toList(),
         node.downs().stream().map(PageData::down).toList());
   }

@@ -139,11 +139,11 @@ final class RunHistoryTest {
                     .history()));
     assertThat(nodes).extracting(NodeStory::name).containsExactly("n1", "n2");
     assertThat(nodes.getFirst().reigns())
-        .containsExactly(new NodeStory.Reign(1_000_000, 5_000_000, "1"));
+        .containsExactly(new NodeStory.Reign(1_000_000, 5_000_000, List.of("1")));
     assertThat(nodes.getFirst().downs())
         .containsExactly(new NodeStory.Down(5_000_000, 8_000_000, true, ""));
     assertThat(nodes.getLast().reigns())
-        .containsExactly(new NodeStory.Reign(7_000_000, 9_000_000, "2"));
+        .containsExactly(new NodeStory.Reign(7_000_000, 9_000_000, List.of("2")));
   }
 
   @Test
