@@ -61,7 +61,7 @@ class OperationsTest {
   }
 
   @Test
-  void namesTheIndexOfAContradiction() {
+  void namesTheLineOfAContradiction() {
     line(EntryType.INVOKE, 1, "read", -1).line(EntryType.INVOKE, 1, "read", -1);
     assertThatThrownBy(() -> Operations.pair(entries))
         .isInstanceOf(HistoryException.class)
@@ -82,6 +82,6 @@ class OperationsTest {
     assertThatThrownBy(() -> Operations.pair(entries)).hasMessageContaining("used before");
     List<Entry> backwards = entries.reversed();
     assertThatThrownBy(() -> Operations.pair(backwards))
-        .hasMessageContaining("this entry follows index");
+        .hasMessageContaining("line 2: this entry follows line 3");
   }
 }
