@@ -81,6 +81,7 @@ final class BackupIT {
   }
 
   @Test
+  @Tag("slow")
   void aLogOnAnotherDiskIsBackedUpAndNeverOverwritten() throws Exception {
     String log = "dataLogDir=" + folder.resolve("log");
     backUp(log);
@@ -109,7 +110,7 @@ final class BackupIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aTruncatedBackupIsNotRestored() throws Exception {
     backUp("");
     halve(NodeFiles.in(folder.resolve("backup")).segments().getLast());

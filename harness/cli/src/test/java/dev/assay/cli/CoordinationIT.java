@@ -43,6 +43,7 @@ final class CoordinationIT {
   }
 
   @Test
+  @Tag("slow")
   void theTemplatesElectionNeedsNoFence() throws Exception {
     assertThat(
             type(
@@ -54,6 +55,7 @@ final class CoordinationIT {
   }
 
   @Test
+  @Tag("slow")
   void tryingALibraryGivesNoAdviceOnItsServer() throws Exception {
     assertThat(type(0, "assay try my-lock/assay.yaml --workload lock --cluster virtual"))
         .contains("operations:")

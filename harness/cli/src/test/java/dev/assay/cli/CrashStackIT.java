@@ -68,6 +68,7 @@ final class CrashStackIT {
   }
 
   @Test
+  @Tag("slow")
   void aCrashBehindAScriptHasItsSignalItsStackAndASmallCoreFile() throws Exception {
     assumeTrue(Program.isThere("gcc") && Program.isThere("gdb"), "it needs gcc and gdb");
     Path source = Files.writeString(folder.resolve("server.c"), SOURCE);

@@ -137,6 +137,7 @@ final class LeasesIT {
   }
 
   @Test
+  @Tag("slow")
   void aShortRunWaitsForTheReleaseOfAHoldOfSeveralLeases() throws Exception {
     describe("correct", 15_000);
     String run = "run assay.yaml --cluster virtual --faults none --time-limit 3s";
@@ -171,6 +172,7 @@ final class LeasesIT {
 
   /** The number of trials depends on the machine's load, and too few give an unknown result. */
   @Test
+  @Tag("slow")
   void aSearchFindsNothingInTheCorrectLibrary() throws Exception {
     describe("correct", 200);
     AssayProcess search = AssayProcess.run(folder, (EXPLORE + " --time-budget 6s").split(" ", -1));

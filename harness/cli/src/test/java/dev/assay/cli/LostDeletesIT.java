@@ -24,6 +24,7 @@ final class LostDeletesIT {
   @TempDir private Path folder;
 
   @Test
+  @Tag("slow")
   void aDeleteThatIsNotSyncedIsLostInAPowerLoss() throws IOException, InterruptedException {
     String sync = "os.fsync(folder)";
     assertThat(search(sync, "if len(new.registers) >= len(state.registers): " + sync))

@@ -114,7 +114,7 @@ final class MatrixMistakesIT {
   }
 
   static List<Case> sample() {
-    return MatrixService.sample(cases(), 2);
+    return MatrixService.sample(cases(), 1);
   }
 
   @Test

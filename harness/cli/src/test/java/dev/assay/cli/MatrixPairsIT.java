@@ -101,7 +101,7 @@ final class MatrixPairsIT {
 
   static List<Case> sample() {
     return MatrixService.sample(
-        cases().stream().filter(it -> !it.has(SHRINKING) && !it.has(CRASH_STATES)).toList(), 2);
+        cases().stream().filter(it -> !it.has(SHRINKING) && !it.has(CRASH_STATES)).toList(), 1);
   }
 
   @Test

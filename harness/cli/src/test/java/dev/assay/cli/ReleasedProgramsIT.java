@@ -65,6 +65,7 @@ final class ReleasedProgramsIT {
   }
 
   @Test
+  @Tag("slow")
   void theKeysAndPlaceholdersOfADescriptionKeepTheirMeaning() throws Exception {
     if (System.getenv("ASSAY_REQUIRE_NAMESPACES") == null) {
       assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());

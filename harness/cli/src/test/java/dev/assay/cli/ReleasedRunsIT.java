@@ -50,6 +50,7 @@ final class ReleasedRunsIT {
   }
 
   @Test
+  @Tag("slow")
   void aRunWithAWorkloadPluginLoadsItsJarAgain() throws Exception {
     requireNamespaces();
     assertThat(assay(0, "run --replay plugin")).contains("Every key that was read has its value.");
@@ -74,6 +75,7 @@ final class ReleasedRunsIT {
         "run --replay finding-1",
         "run --file described/unsynced.yaml --schedule finding-1.schedule"
       })
+  @Tag("slow")
   void aCrashStateStillLacksItsAcknowledgedWrites(String command) throws Exception {
     requireNamespaces();
     assertThat(assay(1, command)).contains("Not linearizable");
@@ -90,6 +92,7 @@ final class ReleasedRunsIT {
   }
 
   @Test
+  @Tag("slow")
   void anArchiveWithSettingsShowsItsViolation() throws Exception {
     copyVirtualRuns();
     assertThat(assay(1, "run --replay 1.0.0/finding.zip")).containsPattern("watch-range +invalid");

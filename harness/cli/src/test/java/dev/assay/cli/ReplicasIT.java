@@ -42,6 +42,7 @@ final class ReplicasIT {
   }
 
   @Test
+  @Tag("slow")
   void aShortRunWaitsForAReplicaThatForwardsButStaysBehind() throws Exception {
     assertThat(run("stuck", RESTART)).contains("INVALID", "n3 was still at applied=0");
   }

@@ -65,6 +65,7 @@ final class StartHookIT {
   }
 
   @Test
+  @Tag("slow")
   void theHookUnlocksEachProcessOnVirtualTime() throws Exception {
     assertUnlockedTwice("virtual");
   }

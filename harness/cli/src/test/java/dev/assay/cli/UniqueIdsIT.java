@@ -44,12 +44,14 @@ final class UniqueIdsIT {
   }
 
   @Test
+  @Tag("slow")
   void syncedRangesSurviveAPowerLoss() throws Exception {
     assertThat(assay(0, RUN + " --faults power-loss"))
         .contains("ids are unique", "proven (power-loss)");
   }
 
   @Test
+  @Tag("slow")
   void aSearchFindsThatARangeIsNotSynced() throws Exception {
     assertThat(assay(1, EXPLORE + " --set bug=unsynced --time-budget 2m"))
         .contains("unique-ids: duplicated", "Not yet synced on n1");

@@ -75,6 +75,7 @@ final class VirtualTimeIT {
   }
 
   @Test
+  @Tag("slow")
   void thePageDatesALogLineByItsWriteAndItsCommandRepeatsTheRunInAnotherShell() throws Exception {
     describeStore("echo one; sleep 0.013; echo two; exec python3 store.py {{name}} {{data}}");
     String words = "run --file assay.yaml --cluster virtual --nodes 1 --faults none --seed 1";
@@ -244,6 +245,7 @@ final class VirtualTimeIT {
   }
 
   @Test
+  @Tag("slow")
   void nodesWithoutADescriptionReachTheirPeers() throws IOException, InterruptedException {
     Files.copy(Path.of("src/test/resources/stores/relay.py"), folder.resolve("relay.py"));
     String options = "--faults none --time-limit 1s --set path=peer";

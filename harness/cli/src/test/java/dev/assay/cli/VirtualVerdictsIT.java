@@ -76,6 +76,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aScheduleGetsItsNeedsAndIsUnknownWithoutOneOfItsSteps()
       throws IOException, InterruptedException {
     describe("", "");
@@ -140,6 +141,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aFailedStartIsUnknownOnlyAfterAGap() throws IOException, InterruptedException {
     describe("", "init: {run: cat /proc/vmstat, timeout: 1s}, ");
     assertThat(assay(2, RUN).out())
@@ -302,6 +304,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void anArchiveOfTheFirstEmulationShowsItsViolation() throws IOException, InterruptedException {
     AssayProcess again = assay(1, "run --replay " + STORED.resolve("finding.zip"));
     assertThat(again.err()).contains("the emulation has changed").doesNotContain("DIFFERS");

@@ -60,6 +60,7 @@ final class ScreenIT {
   }
 
   @Test
+  @Tag("slow")
   void coloursCanBeDisabled() throws Exception {
     assertThat(onATerminal(Map.of("NO_COLOR", "1"), "")).contains(": valid (1 operations");
     assertThat(onATerminal(Map.of("TERM", "dumb"), "")).contains(": valid (1 operations");

@@ -51,6 +51,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -213,6 +214,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void thePaceFollowsTheElectionTime() {
     Trial slow = new Trial(3);
     slow.cluster.electionMillis = 1_000;
@@ -227,6 +229,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void someLeadersAreRemovedOrReadWithinMillisecondsOfTheirElection() {
     assertThat(USUAL.cluster.reignMillis).anyMatch(millis -> millis <= 15);
     assertThat(USUAL.cluster.firstReadMillis)
@@ -236,6 +239,7 @@ class StretchesInARunTest {
 
   @ParameterizedTest
   @CsvSource({"3, 10", "3, 3", "9, 10"})
+  @Tag("slow")
   void aDeposedLeaderThatAnswersReadsIsCaught(int nodes, int clients) {
     Trial trial = new Trial(nodes);
     trial.clients = clients;
@@ -366,6 +370,7 @@ class StretchesInARunTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void readsAreAddedOnlyIfTheWorkloadAllowsIt(boolean allowed) {
     Trial trial = new Trial(3);
     trial.workload = new GetsAndPuts(allowed ? Optional.of("get") : Optional.empty());
@@ -400,6 +405,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void requestsThatNodesDropNeverBlockAllClients() {
     assertThat(USUAL.ofClients(EntryType.INFO)).isNotEmpty();
     long[] answers = USUAL.ofClients(EntryType.OK).mapToLong(Entry::time).toArray();
@@ -432,6 +438,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailoverThatStallsOnlyDuringTheStretchesIsInvalid() {
     Trial trial = new Trial(3);
     trial.failoverMillis = 3_000;
@@ -445,6 +452,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void aStallShorterThanTheClaimedFailoverIsValid() {
     Trial trial = new Trial(3);
     trial.cluster.stallFromMillis = 1_500;
@@ -473,6 +481,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void writesThatTakeLongerThanAnElectionAreAwaited() {
     Trial trial = new Trial(3);
     trial.cluster.writeMillis = 500;
@@ -481,6 +490,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void aServerThatReportsNoRolesStillLosesManyLeaders() {
     Trial trial = new Trial(3);
     trial.cluster.reportsRoles = false;
@@ -503,6 +513,7 @@ class StretchesInARunTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 50})
+  @Tag("slow")
   void theRateHoldsOnAverage(int rate) {
     Trial trial = new Trial(3);
     trial.rate = rate;
@@ -547,6 +558,7 @@ class StretchesInARunTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeaderThatStepsDownAndIsElectedAgainAtOnceDoesNotChangeThePace() {
     Trial trial = new Trial(3);
     trial.cluster.electionMillis = 1_000;

@@ -92,6 +92,7 @@ final class LogsIT {
   }
 
   @Test
+  @Tag("slow")
   void anOperationOrAFaultShowsItsLinesAndALineShowsItsOperations() throws Exception {
     try (Browser browser = opened(1366)) {
       assertThat(text(browser, ".log-mark")).isEqualTo("read x → 3, 16.532 s – 16.549 s");
@@ -116,6 +117,7 @@ final class LogsIT {
   }
 
   @Test
+  @Tag("slow")
   void aReportWithLogsFitsAPhone() throws Exception {
     try (Browser browser = opened(390)) {
       filter(browser, "", 2, "");

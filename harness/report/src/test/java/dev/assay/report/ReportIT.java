@@ -70,6 +70,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void showsAnUnknownRun() throws IOException {
     Browser browser = opened(Samples.unknown(20_000));
     assertThat(text(browser, "#verdict h1")).startsWith("Unknown");
@@ -292,6 +293,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void goesToTheLastOperationOfTheCounterexampleByKey() throws IOException {
     Browser browser = opened(Samples.invalid(2_000));
     browser.evaluate("document.getElementById('timeline-canvas').focus()");

@@ -146,7 +146,7 @@ class ExplorerTest {
 
   @ParameterizedTest
   @CsvSource({"power-loss", "partition", "pause"})
-  @Tag("runs")
+  @Tag("slow")
   void afterAFindingMostButNotAllTimeGoesToTrialsThatAvoidIt(String family) throws Exception {
     search.server = job -> has(job, family) ? LOST : "";
     var _ = search.run(ofMinutes(5));
@@ -198,6 +198,7 @@ class ExplorerTest {
 
   @ParameterizedTest
   @CsvSource({"60, 0, 70", "60, 20, 70", "180, 0, 198", "180, 30, 198", "600, 5, 660"})
+  @Tag("slow")
   void slowTrialsEndWithinTheToleranceCountedFromTheCommandsStart(
       long budget, long startup, long limit) throws Exception {
     search.startup = ofSeconds(startup);

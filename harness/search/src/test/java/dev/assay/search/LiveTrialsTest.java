@@ -129,6 +129,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("slow")
   void shardsShareTheBasicCrashes() {
     List<String> first = new ArrayList<>(crashes(new Shard(1, 2), 80));
     first.removeIf(each -> each.contains("@recovery from"));
@@ -162,7 +163,7 @@ class LiveTrialsTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aServerThatIgnoresItsClocksGetsEachClockFaultTwice() {
     List<String> kinds = clockFaults((_, _) -> true);
     assertThat(kinds).isNotEmpty().allMatch(kind -> Collections.frequency(kinds, kind) == 2);
@@ -181,7 +182,7 @@ class LiveTrialsTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aClockFaultThatIsNeverProvenEndsOnlyItsOwnKind() {
     List<String> kinds = clockFaults((kind, _) -> kind.equals("clock-drift"));
     assertThat(kinds).filteredOn("clock-drift"::equals).hasSize(2);
@@ -199,6 +200,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatCrashedWhileItRestoredTheQuorumMustServeWithoutTheUpToDateNode() {
     Target target = Searches.target(3, true);
     String phase = "catch-up that restores the quorum";
@@ -231,6 +233,7 @@ class LiveTrialsTest {
   }
 
   @Test
+  @Tag("slow")
   void pointsWithoutAStateAreKilledAtFirstButLeaveRoomForOtherFaults() {
     Target target = StateTrialsTest.target();
     OneLane search = new OneLane(target, new Shard(1, 1));

@@ -106,7 +106,7 @@ class TrialSchedulerTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aLongSearchBeginsLikeAShortOne() {
     List<List<Outcome>> firstTrials =
         Stream.of(3, 6)
@@ -149,6 +149,7 @@ class TrialSchedulerTest {
   }
 
   @Test
+  @Tag("slow")
   void aGeneratorThatNeedsTwiceTheTimeForAsMuchGetsHalfTheShare() {
     Shares shares = new Shares(Searches.virtual());
     var activity = new Activity(900, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
@@ -256,7 +257,7 @@ class TrialSchedulerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 8})
-  @Tag("runs")
+  @Tag("slow")
   void virtualTrialsKeepAllCoresBusyAndRealTimeKeepsToItsShare(int cores) {
     FakeMachine machine =
         new FakeMachine(

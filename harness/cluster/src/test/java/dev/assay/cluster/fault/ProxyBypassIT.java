@@ -187,6 +187,7 @@ final class ProxyBypassIT {
 
   @ParameterizedTest
   @CsvSource({"DELAY", "LOSS", "BANDWIDTH"})
+  @Tag("slow")
   void aWorseLinkThatTheSystemNeverUsedProvesNothing(ActionKind kind) throws Exception {
     try (LinkProxy proxy = LinkProxy.open(List.of(new Route(IDLE, "peer", port)))) {
       assertThat(unproven(new LinkFaults(new ProxyLinks(proxy)), fault(0, kind, IDLE)))

@@ -144,6 +144,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void theUsersEnvironmentReachesTheServersThatAskForItAndNoOthers() throws Exception {
     assertThat(variables("n1")).containsAll(System.getenv().keySet());
     cluster.close();
@@ -188,6 +189,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aNodeKilledTwiceComesBackWhenBothFaultsAreHealed() {
     FaultAction first = nodes(0, "kill", "n1");
     FaultAction second = nodes(1, "kill", "n1", "n2", "n3");
@@ -212,6 +214,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aPausedNodeCanBeKilledAndComesBackRunning() {
     FaultAction pause = nodes(0, "pause", "n1");
     FaultAction kill = nodes(1, "kill", "n1");
@@ -258,6 +261,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aOneWayCutIsProvenForItsDirectionOnly() {
     FaultAction cut = links(0, "cut", new Link("n1", "n2"));
     Evidence evidence = inject(cut);
@@ -268,6 +272,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void clientsAreCutOffAndComeBack() throws IOException {
     String[] address = cluster.address("n1").split(":", 2);
     try (Socket client =
@@ -293,6 +298,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void lossAndBandwidthAreMeasuredOnEveryLinkAndGoneAfterwards() {
     List<Link> links =
         List.of(
@@ -315,6 +321,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aFaultThatIsHealedAtOnceIsGoneInTheEnd() {
     for (String kind : List.of("cut", "delay", "loss", "bandwidth", "kill", "pause")) {
       List<Link> links = List.of(new Link("n1", "n2"), new Link("n2", "n1"));
@@ -342,6 +349,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aResetThatFindsNoConnectionDoesNotApply() {
     Evidence evidence = inject(links(0, "reset", new Link(FaultAction.CLIENTS, "n1")));
     assertThat(evidence.wasInapplicable()).as(evidence.proof()).isTrue();
@@ -372,6 +380,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void aServerThatDoesNotStartIsReportedWithItsLastOutput(@TempDir Path other) throws IOException {
     SystemUnderTest broken =
         new FakeSystem() {
@@ -412,6 +421,7 @@ final class ProcessClusterIT {
   }
 
   @Test
+  @Tag("slow")
   void callsAfterCloseStillComplete() {
     cluster.close();
     assertThat(status("n1").reachable()).isFalse();

@@ -96,6 +96,7 @@ final class ReaperIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"DAEMON", "TITLED_DAEMON", "WRAPPER"})
+  @Tag("slow")
   void killsDaemonizedServers(String way) throws Exception {
     assumeTrue(!way.startsWith("TITLED") || Program.isThere("perl"), "there is no perl");
     end();
@@ -118,6 +119,7 @@ final class ReaperIT {
   }
 
   @Test
+  @Tag("slow")
   void findsUnrecordedChildren() throws Exception {
     List<Long> children = children();
     List<String> lines = Files.readAllLines(run.resolve("run.pid"));

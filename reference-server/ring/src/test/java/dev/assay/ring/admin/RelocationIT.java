@@ -253,7 +253,7 @@ final class RelocationIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aSessionOutlivesItsSubsessionFromAnInterruptedJoin() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client direct = Client.to(added.servers().getFirst())) {
@@ -286,6 +286,7 @@ final class RelocationIT {
   }
 
   @Test
+  @Tag("slow")
   void anAttemptThatWasHeldUpDoesNotBringTheRingBackToAnEnsembleThatHasLeft() {
     assertThat(done(Integer.MAX_VALUE, next -> next.joining(next.view(), added))).isTrue();
     Consumer<String> overtaken =
@@ -325,6 +326,7 @@ final class RelocationIT {
   }
 
   @Test
+  @Tag("slow")
   void laterZxidsAreHigherContainersStayContainersAndOldVersionsCostNothing() throws Exception {
     String key = movingKey();
     Router router = ring.router();
@@ -411,6 +413,7 @@ final class RelocationIT {
   }
 
   @Test
+  @Tag("slow")
   void aJoinCanBeAbortedWhenTheNewEnsembleIsDown() throws Exception {
     String key = movingKey();
     assertThat(done(step -> step.startsWith("clear"), next -> next.joining(next.view(), added)))

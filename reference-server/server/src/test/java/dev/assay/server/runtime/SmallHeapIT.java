@@ -102,7 +102,7 @@ class SmallHeapIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void clientsThatReadNothingDoNotStopOneThatDoes() throws Exception {
     for (int paused = 0; paused < 30; paused++) {
       Socket socket = session();
@@ -130,7 +130,7 @@ class SmallHeapIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void requestsThatNeverArriveWholeDoNotStopSmallOnes() throws Exception {
     byte[] most = new ByteWriter().int32(LARGE.length + 100).bytes(LARGE).toBytes();
     for (int stuck = 0; stuck < 110; stuck++) {
