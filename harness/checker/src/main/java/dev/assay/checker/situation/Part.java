@@ -1,0 +1,24 @@
+package dev.assay.checker.situation;
+
+import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.situation.Situation.Place;
+import dev.assay.checker.situation.Situation.Who;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client and its node at one moment.
+ *
+ * @param client {@link #NO_CLIENT} if it stands only for the node
+ * @param hold null unless it is a holder
+ */
+public record Part(int client, Who who, String node, Place place, LockStates.@Nullable Hold hold) {
+  public static final int NO_CLIENT = -1;
+
+  boolean isAt(Place wanted) {
+    return wanted == Place.ANY || wanted == place;
+  }
+
+  Part asClient() {
+    return new Part(client, Who.CLIENT, node, place, null);
+  }
+}

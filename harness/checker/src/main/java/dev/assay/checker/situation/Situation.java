@@ -1,0 +1,186 @@
+package dev.assay.checker.situation;
+
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A fault that hit a client or a node in a given state, with its consequence. It is complete only
+ * when the fault has been healed, the service has returned, and the clients have looked at the
+ * result. In a row of the table, {@code ANY} matches every value.
+ *
+ * @param place the role of the client's node, or of the node that was hit
+ * @param fault see {@link #faultOf}
+ * @param beneath a lasting fault that had begun earlier; else empty
+ */
+public record Situation(
+    WorkloadJob job,
+    Who who,
+    Place place,
+    Reach reach,
+    String fault,
+    Length length,
+    String beneath) {
+  /** The state of a client when the fault began. */
+  public enum Who {
+    /** Any state. For a fault of nodes, no client need use them. */
+    CLIENT,
+    HOLDER,
+    WAITER,
+    /** Its request for a free lock was under way. */
+    ACQUIRER,
+    RELEASER;
+
+    public String word() {
+      return Situation.word(this);
+    }
+  }
+
+  public enum Place {
+    LEADER,
+    FOLLOWER,
+    ANY;
+
+    public String word() {
+      return Situation.word(this);
+    }
+  }
+
+  /** What the fault hit. */
+  public enum Reach {
+    /** The client, or its node. */
+    OWN,
+    /** The leader, which was not the client's node. */
+    LEADER,
+    /** All nodes. */
+    ALL
+  }
+
+  public enum Length {
+    /** Healed within the lease, or else before another node had acknowledged a write. */
+    SHORT,
+    /** Not healed until it had {@linkplain Episode#outlasted had its consequence}. */
+    LONG,
+    ANY
+  }
+
+  /** The same name for the kinds of fault that differ only in how they choose their nodes. */
+  public static String faultOf(String kind) {
+    FaultKind known = FaultKind.of(kind).orElse(FaultKind.ACTION);
+    FaultKind plain =
+        switch (known) {
+          case PARTITION_ONE, PARTITION_LEADER -> FaultKind.PARTITION;
+          case KILL_LEADER, KILL_ALL, RESTART -> FaultKind.KILL;
+          case PAUSE_LEADER -> FaultKind.PAUSE;
+          case TRUNCATE -> FaultKind.BIT_FLIP;
+          default -> known;
+        };
+    return plain == known
+        ? kind
+        : new QualifiedName(QualifiedName.parse(kind).group(), plain.word()).toString();
+  }
+
+  /** Whether this row of the table is reached by a situation that a history shows. */
+  public boolean includes(Situation seen) {
+    return job == seen.job
+        && who == seen.who
+        && reach == seen.reach
+        && fault.equals(seen.fault)
+        && beneath.equals(seen.beneath)
+        && (place == Place.ANY || place == seen.place)
+        && (length == Length.ANY || length == seen.length);
+  }
+
+  Situation above(String lasting) {
+    return new Situation(job, who, place, reach, fault, length, lasting);
+  }
+
+  /** Its name in files, such as {@code locks/holder/leader/own/client-cut/long}. */
+  public String id() {
+    String single = String.join("/", job.word(), word(who), word(place), word(reach), fault);
+    return single + "/" + word(length) + (beneath.isEmpty() ? "" : "/" + beneath);
+  }
+
+  /** Reads an {@link #id}. Empty if a later version has written it. */
+  public static Optional<Situation> of(String id) {
+    String[] parts = id.split("/", -1);
+    if (parts.length < 6 || parts.length > 7) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new Situation(
+              named(WorkloadJob.class, parts[0]),
+              named(Who.class, parts[1]),
+              named(Place.class, parts[2]),
+              named(Reach.class, parts[3]),
+              parts[4],
+              named(Length.class, parts[5]),
+              parts.length == 7 ? parts[6] : ""));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static <E extends Enum<E>> E named(Class<E> type, String word) {
+    return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  public boolean hitsClient() {
+    return FaultKind.of(fault).filter(FaultKind::hitsClient).isPresent();
+  }
+
+  /** Whether its length is measured in leases. */
+  public boolean isOfLease() {
+    return who != Who.CLIENT || hitsClient();
+  }
+
+  /**
+   * A phrase for readers, such as {@code client-cut of a holder on the leader, beyond its lease}.
+   */
+  public String text() {
+    return fault + " of " + victim() + duration() + (beneath.isEmpty() ? "" : ", under " + beneath);
+  }
+
+  private String victim() {
+    String node =
+        switch (place) {
+          case LEADER -> "the leader";
+          case FOLLOWER -> "a follower";
+          case ANY -> "a node";
+        };
+    if (hitsClient()) {
+      return client() + (place == Place.ANY ? "" : " on " + node);
+    }
+    return switch (reach) {
+      case OWN -> who == Who.CLIENT ? node : node + " that " + client() + " uses";
+      case LEADER ->
+          "the leader, with " + client() + (place == Place.ANY ? "" : " on another node");
+      case ALL ->
+          who == Who.CLIENT ? "all nodes, right after a write" : "all nodes, with " + client();
+    };
+  }
+
+  private String client() {
+    return switch (who) {
+      case CLIENT -> "a client";
+      case HOLDER -> job == WorkloadJob.SESSIONS ? "a member" : "a holder";
+      case WAITER -> "a waiter";
+      case ACQUIRER -> "an acquirer";
+      case RELEASER -> "a releaser";
+    };
+  }
+
+  private String duration() {
+    return switch (length) {
+      case SHORT -> isOfLease() ? ", within the lease" : ", healed before a failover";
+      case LONG -> isOfLease() ? ", beyond the lease" : ", until other nodes have written";
+      case ANY -> "";
+    };
+  }
+}

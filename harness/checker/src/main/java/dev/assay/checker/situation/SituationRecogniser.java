@@ -1,0 +1,274 @@
+package dev.assay.checker.situation;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.lease.LockStates.Hold;
+import dev.assay.checker.situation.Situation.Place;
+import dev.assay.checker.situation.Situation.Who;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.NemesisEntry;
+import dev.assay.history.fault.Parameters;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the situations in a history, line by line. Used by one thread. */
+public final class SituationRecogniser {
+  /** With any of these, the end of a fault shows that it was not what its proof said. */
+  private static final List<String> VOIDING =
+      List.of(Events.BYPASS, FaultFields.IN_VAIN, Events.HEAL_FAILED);
+
+  private final Map<Actor, Entry> invoked = new HashMap<>();
+  private final Map<Object, Begun> asked = new HashMap<>();
+  private final SequencedMap<Object, Active> active = new LinkedHashMap<>();
+  private final Map<Object, Healing> healing = new HashMap<>();
+
+  /** The healed faults after which the service has not yet returned. */
+  private final List<Aftermath> recovering = new ArrayList<>();
+
+  /** Those after which it has, but whose result no client has observed yet. */
+  private final List<Aftermath> unobserved = new ArrayList<>();
+
+  private final SortedMap<String, Long> counts = new TreeMap<>();
+  private RunFacts run = RunFacts.NONE;
+  private Cast cast = new Cast(run, this::granted);
+  private @Nullable Entry lastWrite;
+
+  /** Whether the clients have observed anything yet. Some workloads read only at their end. */
+  private boolean observes;
+
+  private record Begun(Strike.Onset onset, @Nullable String key) {}
+
+  private record Active(Episode episode, Aftermath.Witnesses witnesses) {}
+
+  private record Healing(Active fault, Set<Situation> situations) {}
+
+  /**
+   * How often a history shows each situation, by its {@linkplain Situation#id id}. That of a crash
+   * state begins with another run's history, and so has none of its own.
+   */
+  public static SortedMap<String, Long> count(List<Entry> history) {
+    SituationRecogniser recogniser = new SituationRecogniser();
+    if (Events.crashes(history).isEmpty()) {
+      history.forEach(recogniser::accept);
+    }
+    return recogniser.counts;
+  }
+
+  public void accept(Entry entry) {
+    if (entry.type() == EntryType.EVENT && entry.f().equals(Events.RUN)) {
+      run = RunFacts.of(entry);
+      cast = new Cast(run, this::granted);
+    }
+    cast.accept(entry);
+    if (entry.actor() instanceof Actor.Client) {
+      ofClient(entry);
+    } else if (entry.type() == EntryType.EVENT) {
+      ofEvent(entry);
+    } else {
+      ofNemesis(entry, Events.fields(entry));
+    }
+  }
+
+  private void ofEvent(Entry event) {
+    if (event.f().equals(Events.LEADER)) {
+      episodes().forEach(each -> each.elected(cast.leader()));
+    } else if (event.f().equals(Events.END) && !observes) {
+      // The workload has no reads, and its checker compares the results of its writes.
+      unobserved.forEach(this::count);
+      unobserved.clear();
+    }
+  }
+
+  private void ofNemesis(Entry entry, Map<?, ?> fields) {
+    Object id = fields.get(FaultFields.FAULT);
+    if (id == null || FaultKind.of(entry.f()).isEmpty()) {
+      return;
+    }
+    switch (NemesisEntry.of(entry)) {
+      case INJECTING -> {
+        if (!fields.containsKey(Parameters.FLAP_MILLIS)) {
+          asked.put(id, begun(entry));
+        }
+      }
+      case INJECTED -> {
+        Begun begun = asked.remove(id);
+        if (begun != null && Boolean.TRUE.equals(fields.get(FaultFields.PROVEN))) {
+          active.put(id, proven(begun, entry));
+        }
+      }
+      case HEALING ->
+          Optional.ofNullable(active.remove(id))
+              .ifPresent(
+                  it -> healing.put(id, new Healing(it, it.episode.situations(entry.time()))));
+      case HEALED -> {
+        Healing it = healing.remove(id);
+        if (it != null && VOIDING.stream().noneMatch(fields::containsKey)) {
+          recovering.add(
+              new Aftermath(it.fault.episode, entry.time(), it.situations, it.fault.witnesses));
+        }
+      }
+      case ACTING, ACTED, OTHER -> {}
+    }
+  }
+
+  private Begun begun(Entry invocation) {
+    long age = lastWrite == null ? Long.MAX_VALUE : invocation.time() - lastWrite.time();
+    var onset = new Strike.Onset(invocation, cast.clients(), cast.nodes(), cast.leader(), age);
+    return new Begun(onset, lastWrite == null ? null : lastWrite.key());
+  }
+
+  private Active proven(Begun begun, Entry proof) {
+    Strike strike = Strike.of(run, cast.voters(), begun.onset, proof);
+    List<String> used =
+        begun.onset.clients().stream()
+            .map(Part::node)
+            .filter(node -> run.pinned() && strike.nodes().contains(node))
+            .distinct()
+            .toList();
+    List<String> beneath =
+        episodes().map(it -> it.strike).filter(it -> !it.removes()).map(Strike::fault).toList();
+    boolean ofData = run.job() == WorkloadJob.REGISTERS || run.job() == WorkloadJob.DURABILITY;
+    return new Active(
+        new Episode(run, strike, proof.time(), beneath, !used.isEmpty()),
+        new Aftermath.Witnesses(used, ofData && strike.hitsAll() ? begun.key : null));
+  }
+
+  private void ofClient(Entry entry) {
+    switch (entry.type()) {
+      case INVOKE -> {
+        invoked.put(entry.actor(), entry);
+        boolean needsRead = run.job() == WorkloadJob.REGISTERS && observes;
+        if (!needsRead || run.reads(entry)) {
+          episodes().forEach(each -> each.asked(entry, needsRead && entry.key() != null));
+        }
+      }
+      case OK, FAIL, INFO ->
+          Optional.ofNullable(invoked.remove(entry.actor()))
+              .ifPresent(invocation -> completed(new OperationRecord(invocation, entry)));
+      case EVENT -> {
+        if (run.job() == WorkloadJob.WATCHES && !entry.f().equals("session")) {
+          observed(entry);
+        }
+      }
+    }
+  }
+
+  private void completed(OperationRecord operation) {
+    if (LockStates.WORK.contains(operation.f())) {
+      episodes()
+          .forEach(each -> each.answered(cast.client(operation.invoke()), operation.invoke()));
+    }
+    if (operation.ok()) {
+      succeeded(operation);
+    }
+  }
+
+  private void succeeded(OperationRecord operation) {
+    boolean writes = run.writes(operation.invoke());
+    if (writes) {
+      lastWrite = operation.lastEntry();
+      episodes().forEach(each -> each.written(operation));
+    }
+    if (!run.holders()) {
+      recovering.forEach(each -> each.succeeded(operation, writes));
+      if (run.observes(operation.invoke())) {
+        observed(operation.invoke());
+      }
+      settle();
+    }
+  }
+
+  private void observed(Entry entry) {
+    observes = true;
+    recovering.forEach(each -> each.observed(entry));
+    unobserved.forEach(each -> each.observed(entry));
+    unobserved.stream().filter(Aftermath::isComplete).forEach(this::count);
+    unobserved.removeIf(Aftermath::isComplete);
+  }
+
+  private void granted(Hold hold) {
+    episodes().forEach(each -> each.granted(hold));
+    recovering.forEach(each -> each.granted(hold));
+    settle();
+  }
+
+  private void settle() {
+    for (Aftermath each : recovering) {
+      if (each.isComplete()) {
+        count(each);
+      } else if (each.isServed()) {
+        unobserved.add(each);
+      }
+    }
+    recovering.removeIf(Aftermath::isServed);
+  }
+
+  private void count(Aftermath complete) {
+    complete.situations.forEach(each -> counts.merge(each.id(), 1L, Long::sum));
+  }
+
+  private Stream<Episode> episodes() {
+    return active.values().stream().map(Active::episode);
+  }
+
+  /** Whether the latest fault has had its consequence for a victim in this state, or cannot. */
+  public boolean isDecided(Who who, Place place, long nowNanos) {
+    return active.isEmpty()
+        || active.lastEntry().getValue().episode.isDecided(who, place, nowNanos);
+  }
+
+  /** Whether the service works, and the clients have seen the result of every healed fault. */
+  public boolean hasRecovered() {
+    return lastWrite != null
+        && recovering.isEmpty()
+        && (!observes || unobserved.stream().allMatch(Aftermath::isObserved));
+  }
+
+  /** Stops {@link #hasRecovered} from waiting for the faults so far, which then do not count. */
+  public void giveUpRecovery() {
+    recovering.clear();
+    unobserved.removeIf(each -> observes && !each.isObserved());
+  }
+
+  /**
+   * A client that the {@code latest} entry leaves in this state, on a node with this role. A
+   * request must have just been sent. {@link Who#CLIENT} is found right after any write, and is a
+   * mere node if no client uses one with that role.
+   */
+  public Optional<Part> find(Who who, Place place, Entry latest) {
+    Stream<Part> clients = cast.clients().stream().filter(it -> it.isAt(place));
+    List<Part> found =
+        switch (who) {
+          case CLIENT -> latest.equals(lastWrite) ? clientsOrNodes(clients, place) : List.of();
+          case HOLDER, WAITER -> clients.filter(it -> it.who() == who).toList();
+          case ACQUIRER, RELEASER ->
+              clients
+                  .filter(it -> it.who() == who && it.client() == cast.client(latest))
+                  .filter(_ -> latest.type() == EntryType.INVOKE)
+                  .toList();
+        };
+    return found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(found.get((int) (latest.index() % found.size())));
+  }
+
+  private List<Part> clientsOrNodes(Stream<Part> clients, Place place) {
+    List<Part> some = clients.toList();
+    return some.isEmpty() ? cast.nodes().stream().filter(it -> it.isAt(place)).toList() : some;
+  }
+}

@@ -1,0 +1,162 @@
+package dev.assay.checker.situation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.situation.Situation.Place;
+import dev.assay.checker.situation.Situation.Who;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class SituationRecogniserTest {
+  private static final String DEPOSED = "registers/client/leader/own/partition/long";
+  private static final String CUT_HOLDER = "locks/holder/follower/own/client-cut/long";
+
+  private static Story registers() {
+    return Story.of("register", "read", "write").ok(0, "read", "x").ok(1, "write", "x");
+  }
+
+  private static Story recovered(Story story) {
+    return story.heal().ok(1, "write", "x").ok(0, "read", "x");
+  }
+
+  @Test
+  void aLeaderIsDeposedOnlyOnceItWasAskedToReadWhatItsSuccessorWrote() {
+    Story story = registers().cutOff("n1").ask(0, "read", "x").leads("n2").ok(1, "write", "x");
+    assertThat(story.isDecided(Who.CLIENT)).isFalse();
+    assertThat(story.ask(0, "write", "x").after(50).isDecided(Who.CLIENT)).isFalse();
+    assertThat(story.ask(0, "read", "y").after(50).isDecided(Who.CLIENT)).isFalse();
+    assertThat(story.ask(0, "read", "x").isDecided(Who.CLIENT)).as("no time to answer").isFalse();
+    assertThat(story.after(50).isDecided(Who.CLIENT)).isTrue();
+    assertThat(recovered(story).situations()).containsExactly(DEPOSED);
+  }
+
+  @Test
+  void aWriteThatBeganBeforeTheFaultShowsNoSuccessor() {
+    Story story = registers().ask(1, "write", "x").inject("kill", "n1");
+    story.answer(1, EntryType.OK, "write", "x", null);
+    assertThat(recovered(story).situations())
+        .containsExactly("registers/client/leader/own/kill/short");
+  }
+
+  @Test
+  void theRoleIsThatOfTheMomentAndNotThatOfTheKind() {
+    Story story = registers().leads("n2").inject("pause-leader", "n1").ok(1, "write", "x");
+    assertThat(recovered(story).situations())
+        .containsExactly("registers/client/follower/own/pause/long");
+  }
+
+  @Test
+  void aSituationNeedsAWriteAndAReadFromItsNodeAfterTheHeal() {
+    Story story = registers().inject("kill", "n1").ok(1, "write", "x").heal().ok(0, "write", "x");
+    assertThat(story.ok(1, "read", "x").situations()).isEmpty();
+    assertThat(story.live().hasRecovered()).isFalse();
+    assertThat(story.ok(0, "read", "x").situations()).hasSize(1);
+    assertThat(story.live().hasRecovered()).isTrue();
+  }
+
+  @Test
+  void aFaultWithoutAProofOrWithABypassOrThatFlapsIsNoSituation() {
+    Map<String, Object> proof = Map.of("nodes", List.of("n1"), "proven", true);
+    Story story = registers().inject("kill", Map.of(), Map.of("nodes", List.of("n1")));
+    recovered(story).inject("delay", Map.of("flapMillis", 200L), proof);
+    recovered(story).cutOff("n1").heal(Map.of(Events.BYPASS, "a path"));
+    assertThat(story.ok(1, "write", "x").ok(0, "read", "x").situations()).isEmpty();
+  }
+
+  @Test
+  void aBlackoutCountsRightAfterAWriteWhoseKeyIsReadAfterwards() {
+    Story story = registers().inject("power-loss", "n1", "n2", "n3").heal();
+    story.ok(0, "write", "y").ok(1, "read", "y");
+    assertThat(story.situations()).isEmpty();
+    assertThat(story.ok(0, "read", "x").situations())
+        .containsExactly("registers/client/any/all/power-loss/short");
+
+    Story late = registers().after(500).inject("power-loss", "n1", "n2", "n3");
+    assertThat(recovered(late).situations()).isEmpty();
+  }
+
+  @Test
+  void aSetIsObservedByItsFinalReadAndIdsByTheEndOfTheRun() {
+    Story set = Story.of("set", "add").ok(0, "add", "s").inject("kill", "n1").heal();
+    assertThat(set.ok(0, "add", "s").live().hasRecovered()).isTrue();
+    assertThat(set.situations()).isEmpty();
+    assertThat(set.ok(0, "read", "s").situations()).hasSize(1);
+
+    Story ids = Story.of("unique-ids", "generate").inject("kill", "n1").heal();
+    assertThat(ids.ok(0, "generate", "").situations()).isEmpty();
+    assertThat(ids.event(Events.END, Map.of()).situations()).hasSize(1);
+  }
+
+  @Test
+  void aLastingFaultBeneathMakesAPairBesideTheSingleSituation() {
+    Story story = registers().inject("clock-jump", "n2").inject("kill", "n1").ok(1, "write", "x");
+    assertThat(recovered(story).situations())
+        .containsExactly(
+            "registers/client/leader/own/kill/long",
+            "registers/client/leader/own/kill/long/clock-jump");
+  }
+
+  /** Client 1 holds the lock and is cut off, and client 2 waits for it. */
+  private static Story cutHolder() {
+    return Story.ofLocks().ok(1, "acquire", "l").ask(2, "acquire", "l").hit("client-cut", 1);
+  }
+
+  private static Story overtaken() {
+    return cutHolder().after(1_100).answer(2, EntryType.OK, "acquire", "l", null);
+  }
+
+  private static Story regranted(Story story) {
+    return story.heal().ok(2, "release", "l").ok(0, "acquire", "l");
+  }
+
+  @Test
+  void aHolderIsCutOffForLongEnoughOnceItHasLostItsLockAndReportsThat() {
+    Story story = overtaken();
+    assertThat(story.isDecided(Who.HOLDER)).isFalse();
+    story.ask(1, "alive", "l").answer(1, EntryType.FAIL, "alive", "l", "expired");
+    assertThat(story.isDecided(Who.HOLDER)).isTrue();
+    assertThat(story.heal().situations()).isEmpty();
+    assertThat(story.ok(0, "acquire", "other").situations()).isEmpty();
+    assertThat(story.ok(2, "release", "l").ok(2, "acquire", "l").situations()).contains(CUT_HOLDER);
+  }
+
+  @Test
+  void aHolderThatGoesOnClaimingMustDoSoBeyondItsTimeOfNotice() {
+    Story story = overtaken().after(900).ok(1, "alive", "l");
+    assertThat(story.isDecided(Who.HOLDER)).isFalse();
+    assertThat(regranted(story).situations()).doesNotContain(CUT_HOLDER);
+    assertThat(regranted(overtaken().after(1_400).ok(1, "alive", "l")).situations())
+        .contains(CUT_HOLDER);
+  }
+
+  @Test
+  void aHolderThatReleasesUnderTheFaultWasNotTested() {
+    Story story = cutHolder().ask(1, "release", "l");
+    assertThat(story.isDecided(Who.HOLDER)).as("waiting would not help").isTrue();
+    assertThat(regranted(story.after(9_000)).situations()).noneMatch(it -> it.contains("holder"));
+  }
+
+  @Test
+  void oneFaultOfANodeHasASituationForEachClientsState() {
+    Story story = Story.ofLocks().ok(1, "acquire", "l").ask(0, "acquire", "l").inject("kill", "n1");
+    assertThat(story.after(5_000).isDecided(Who.WAITER)).as("no successor yet").isFalse();
+    story.leads("n2").heal().ok(1, "release", "l").ok(2, "acquire", "l");
+    assertThat(story.situations())
+        .contains("locks/waiter/leader/own/kill/long", "locks/holder/follower/leader/kill/long")
+        .noneMatch(it -> it.startsWith("locks/holder/follower/own"));
+  }
+
+  @Test
+  void aRequestIsFoundOnlyAsItIsSentAndOnlyOnANodeWithTheRole() {
+    Story story = Story.ofLocks().ask(1, "acquire", "l");
+    var sent = story.entries.getLast();
+    assertThat(story.live().find(Who.ACQUIRER, Place.FOLLOWER, sent).map(Part::node))
+        .contains("n2");
+    assertThat(story.live().find(Who.ACQUIRER, Place.LEADER, sent)).isEmpty();
+    var later = story.leads("n1").entries.getLast();
+    assertThat(story.live().find(Who.ACQUIRER, Place.ANY, later)).isEmpty();
+  }
+}
