@@ -6,13 +6,16 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
+import dev.assay.core.plan.Amid;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -172,6 +175,9 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
       if (entry.f().equals(Events.PHASE)) {
         return new Members(dice.next(), pace, members, new Stage(Goal.ALL_IN, now));
       }
+      if (Amid.needsHolder(entry)) {
+        return staying(NemesisEntry.of(entry) == NemesisEntry.INJECTING ? Long.MAX_VALUE : now);
+      }
       if (!(entry.actor() instanceof Actor.Client(int process, _)) || !entry.type().completes()) {
         return this;
       }
@@ -185,6 +191,13 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
       return next.hasGathered(context)
           ? new Members(next.dice, pace, next.members, new Stage(Goal.ALL_OUT, now))
           : next;
+    }
+
+    /** No member leaves under a fault that is aimed at one. */
+    private Members staying(long untilNanos) {
+      Map<Integer, Member> all = new TreeMap<>(members);
+      all.replaceAll((_, it) -> it.phase == Phase.IN ? it.in(Phase.IN, it.id, untilNanos) : it);
+      return new Members(dice.next(), pace, all, stage);
     }
 
     private boolean hasGathered(Context context) {

@@ -7,6 +7,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
+import dev.assay.core.plan.Amid;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Most holds are brief, and some last several leases. A fault makes most holders stay until
- *       after its heal, because only a hold that spans a fault can suffer from it.
+ *       after its heal, because only a hold that spans a fault can suffer from it. All stay if it
+ *       is {@linkplain Amid aimed} at a holder.
  *   <li>The first hold after a fault mostly outlasts a lease. Its grant may rest on state that the
  *       fault has left behind, and that expires within a lease.
  *   <li>A holder whose lock has been granted to a rival stays until it reports the loss, or has had
@@ -324,7 +326,11 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     boolean begins = NemesisEntry.of(entry) == NemesisEntry.INJECTING;
     long heal = begins ? now + lasts : now;
     Map<Integer, Life> all = new TreeMap<>(lives);
-    all.replaceAll((_, life) -> begins ? outlasting(life, heal, random) : life);
+    if (Amid.needsHolder(entry)) {
+      all.replaceAll((_, life) -> staying(life, begins, now));
+    } else if (begins) {
+      all.replaceAll((_, life) -> outlasting(life, heal, random));
+    }
     return with(all, run.calmFrom(Math.max(run.calmNanos, heal), setting.allLocks()));
   }
 
@@ -390,6 +396,17 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private Generator with(Map<Integer, Life> others, Run next) {
     return new LeaseGenerator(dice.next(), setting, nextItem, others, next);
+  }
+
+  /** A holder stays until the heal of a fault that is aimed at holders, and for a lease more. */
+  private Life staying(Life life, boolean begins, long now) {
+    if (life.phase != Phase.HOLDING) {
+      return life;
+    }
+    boolean overtaken = life.claim.stayNanos > 0;
+    long after = Math.max(setting.pace.leaseNanos(), overtaken ? setting.pace.noticedNanos() : 0);
+    long until = begins ? Long.MAX_VALUE : Math.min(life.untilNanos, now + after);
+    return life.in(Phase.HOLDING, life.dueNanos, until);
   }
 
   private Life outlasting(Life life, long healNanos, RandomGenerator random) {

@@ -7,8 +7,10 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.plan.Amid;
 import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Consequence;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.PlanCodec;
@@ -74,6 +76,17 @@ final class ScheduleParser {
           "true|false",
           PlanCodec.PEERS,
           "leader|[fn][1-9]" + OF_STRETCH);
+
+  /** The parameters that a stretch cannot have. */
+  private static final List<String> OF_TIMED_STEPS =
+      List.of(
+          Serving.SERVE,
+          Serving.REJOIN,
+          NodeSignal.NAME,
+          WithNext.NAME,
+          Amid.NAME,
+          Consequence.OUTLAST,
+          Consequence.RECOVER);
 
   record Line(int number, String text) {}
 
@@ -224,7 +237,7 @@ final class ScheduleParser {
     boolean stretch = inStretch(step);
     List<String> foreign =
         stretch
-            ? List.of(Serving.SERVE, Serving.REJOIN, NodeSignal.NAME, WithNext.NAME)
+            ? OF_TIMED_STEPS
             : List.of(
                 Cue.AWAIT,
                 Cue.UNTIL,

@@ -13,6 +13,11 @@ public interface Condition {
    */
   void await(Scene scene, Runnable met);
 
+  /** How much longer than a step's usual deadline it may wait. */
+  default long mostNanos(long leaseNanos) {
+    return 0;
+  }
+
   /** Adds its parameters to those of the stored fault. */
   default void write(Place place, Map<String, Object> stored) {}
 

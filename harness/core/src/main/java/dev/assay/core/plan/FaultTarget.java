@@ -1,5 +1,6 @@
 package dev.assay.core.plan;
 
+import dev.assay.checker.situation.Part;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.view.ClientView;
 import dev.assay.core.view.ClusterView;
@@ -148,7 +149,11 @@ public sealed interface FaultTarget {
     @Override
     public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
       ClientView view = scene.view().clients();
-      List<Integer> candidates = new ArrayList<>(role.clients(view, null));
+      List<Integer> candidates =
+          new ArrayList<>(
+              role == ClientRole.CLIENT && scene.client() != Part.NO_CLIENT
+                  ? List.of(scene.client())
+                  : role.clients(view, null));
       Runnable choose =
           () -> {
             if (candidates.isEmpty() && orAny) {

@@ -114,16 +114,22 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
     return cues().anyMatch(Cue::needsEvents);
   }
 
+  /** Whether a step waits for a client's state, or for a fault's consequence. */
+  public boolean awaitsSituations() {
+    return conditions().anyMatch(it -> it instanceof Amid || it instanceof Consequence);
+  }
+
+  public Stream<Condition> conditions() {
+    return steps.stream().flatMap(step -> step.conditions().stream());
+  }
+
   public Stream<Cue> cues() {
-    return steps.stream()
-        .flatMap(step -> step.conditions().stream())
-        .flatMap(each -> each instanceof Cue cue ? Stream.of(cue) : Stream.empty());
+    return conditions().flatMap(each -> each instanceof Cue cue ? Stream.of(cue) : Stream.empty());
   }
 
   /** The sum of the pauses between its steps. */
   public long pausesNanos() {
-    return steps.stream()
-        .flatMap(step -> step.conditions().stream())
+    return conditions()
         .mapToLong(each -> each instanceof Times.After after ? after.nanos() : 0)
         .sum();
   }

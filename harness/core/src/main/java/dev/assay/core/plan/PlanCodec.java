@@ -39,12 +39,15 @@ public final class PlanCodec {
   public static final List<Spelling> CONDITIONS =
       List.of(
           WithNext.SPELLING,
+          Consequence.Recovered.SPELLING,
+          Amid.SPELLING,
           Cue.BEFORE_INJECTION,
           NodeSignal.SPELLING,
           ClientLine.SPELLING,
           Moment.SPELLING,
           Serving.AFTER_INJECTION,
           Cue.BEFORE_HEAL,
+          Consequence.Outlasted.SPELLING,
           Serving.AFTER_HEAL);
 
   public static final String ROLES = "roles";

@@ -1,6 +1,7 @@
 package dev.assay.core.plan;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.situation.Part;
 import dev.assay.core.steer.Steering;
 import dev.assay.core.view.ClusterView;
 import java.util.function.Consumer;
@@ -34,6 +35,12 @@ public interface Scene {
   void center(boolean orLeader, Consumer<String> found);
 
   void centerOn(String node);
+
+  /** Aims the step's fault at this client or its node, unless the fault chooses other nodes. */
+  void aimAt(Part part);
+
+  /** The client given to {@link #aimAt}; else {@link Part#NO_CLIENT}. */
+  int client();
 
   /** Starts the next step now. The step after that one waits for both. */
   void startNext();

@@ -3,12 +3,14 @@ package dev.assay.core.runner;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.situation.Part;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.Injection;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.FirstRoles;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
@@ -340,6 +342,7 @@ final class Interpreter {
     private final Sequence sequence;
     private final Step step;
     private @Nullable String center;
+    private int client = Part.NO_CLIENT;
     private boolean acted;
 
     private Taking(Sequence sequence, Step step) {
@@ -549,6 +552,20 @@ final class Interpreter {
     @Override
     public void centerOn(String node) {
       center = node;
+    }
+
+    @Override
+    public void aimAt(Part part) {
+      Fault fault = ((Step.Begin) step).fault();
+      client = part.client();
+      if (!fault.definition().hitsLeader()) {
+        center = fault.target() instanceof FaultTarget.Named ? part.node() : "";
+      }
+    }
+
+    @Override
+    public int client() {
+      return client;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.assay.checker.run.ScheduleStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.plan.Consequence;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
@@ -51,6 +52,7 @@ final class MainPhase extends Phase {
   private final ClusterView view;
   private final StatusWatch watch;
   private final Plan plan;
+  private final boolean awaitsSituations;
   private final FaultTurns faultTurns;
   private final Interpreter faults;
   private final TimeLimitExtension exercise;
@@ -83,6 +85,7 @@ final class MainPhase extends Phase {
     this.watch = context.watch();
     this.source = options.stretches() == null ? null : options.stretches().apply(view);
     this.plan = Plan.of(run.plan());
+    this.awaitsSituations = plan.awaitsSituations();
     FaultGate gate = new FaultGate(turns, run.spec(), watch);
     this.faultTurns = new FaultTurns(turns, gate);
     this.faults =
@@ -151,6 +154,9 @@ final class MainPhase extends Phase {
       view.clients().accept(entry);
       residents.accept(entry);
     }
+    if (awaitsSituations) {
+      view.situations().accept(entry);
+    }
     faultTurns.gate().accept(entry);
     faults.accept(entry);
     if (failover != null) {
@@ -196,6 +202,7 @@ final class MainPhase extends Phase {
             .count();
     return settings.graceNanos()
         + plan.cues().mapToLong(Cue::extraNanos).sum()
+        + 2 * plan.conditions().mapToLong(it -> it.mostNanos(settings.lease().nanos())).sum()
         + 2 * awaited * settings.nemesisNanos()
         + deadConnections * DeadConnection.patienceNanos(settings.recoveryNanos())
         + plan.faults().stream().filter(fault -> fault.definition().hitsClient()).count()
@@ -398,6 +405,11 @@ final class MainPhase extends Phase {
     exercise.expect(rest.faults());
     List<Step> steps = new ArrayList<>(rest.steps());
     if (rest.isSchedule()) {
+      // The last fault's result is awaited like those of the others.
+      rest.conditions()
+          .filter(Consequence.Recovered.class::isInstance)
+          .findFirst()
+          .ifPresent(recovered -> steps.add(Step.await(recovered)));
       // A schedule's clock stands still during each step, and the phase ends by that clock.
       steps.add(Step.await(new Times.After(left - rest.pausesNanos())));
     }

@@ -1,5 +1,6 @@
 package dev.assay.core.view;
 
+import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.spi.Cluster;
@@ -38,6 +39,7 @@ public final class ClusterView {
   private final Cluster cluster;
   private final NodeGroups groups;
   private final Reachability reach;
+  private final SituationRecogniser situations = new SituationRecogniser();
   private final StatusPoller poller = new StatusPoller(this);
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Listener> listeners = new ArrayList<>();
@@ -149,6 +151,11 @@ public final class ClusterView {
 
   public Reachability reach() {
     return reach;
+  }
+
+  /** Follows the history only if the run's plan needs it. */
+  public SituationRecogniser situations() {
+    return situations;
   }
 
   public StatusPoller poller() {
