@@ -54,6 +54,12 @@
       @endfor
     </section>
   @endif
+  @if(!search.reached().situations().isEmpty())
+    <section id="situations">
+      <h2>Situations</h2>
+      @template.suite.situations(search.reached().jobs())
+    </section>
+  @endif
   <section id="search">
     <h2>The search</h2>
     @template.parts.repeat("Repeat this search", search.command())

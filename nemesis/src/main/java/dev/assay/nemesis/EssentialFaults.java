@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The faults that a suite or a search must prove to be valid: a partition, a kill, a pause, and
- * each fault that the user's claims cover. Each is a <em>family</em> of kinds, named after its
- * plainest one, and any of its kinds proves it.
+ * The faults that a suite must prove to be valid: a partition, a kill, a pause, and each fault that
+ * the user's claims cover. Each is a <em>family</em> of kinds, named after its plainest one, and
+ * any of its kinds proves it.
  */
 public final class EssentialFaults {
   private static final List<String> BASIC =

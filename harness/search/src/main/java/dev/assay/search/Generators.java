@@ -1,6 +1,7 @@
 package dev.assay.search;
 
 import dev.assay.batch.Shard;
+import dev.assay.search.cover.CoveringTrials;
 import dev.assay.search.crash.Corpus;
 import dev.assay.search.crash.CrashTrials;
 import dev.assay.search.crash.LearningTrials;
@@ -44,7 +45,7 @@ final class Generators {
   final Corpus corpus;
   final LearningTrials learning;
   final CrashTrials crashes;
-  final EssentialTrials essential;
+  final CoveringTrials covering;
 
   /** Of two generators that are equally far behind, the earlier is next. */
   final SequencedMap<Purpose, Generator> all = new LinkedHashMap<>();
@@ -58,7 +59,7 @@ final class Generators {
     corpus = new Corpus(target, states);
     learning = new LearningTrials(target, states, unproven);
     crashes = new CrashTrials(target, shard, corpus, states, learning);
-    essential = new EssentialTrials(hostings.combined());
+    covering = new CoveringTrials(hostings.combined(), shard, unproven);
     if (Boolean.parseBoolean(System.getenv(UNIFORM))) {
       add(Purpose.UNIFORM, it -> new WalkTrials(Purpose.UNIFORM, it, shard, unproven));
       return;
@@ -105,7 +106,7 @@ final class Generators {
   }
 
   void started(Job job) {
-    essential.started(job);
+    covering.started(job);
     all.values().forEach(each -> each.started(job));
   }
 
@@ -122,7 +123,7 @@ final class Generators {
             ? outcome.feedback().with(List.of(), List.of(), List.of())
             : corpus.add(outcome);
     gaps.add(outcome);
-    essential.ended(outcome);
+    covering.ended(outcome);
     unproven.ended(outcome);
     all.values().stream().filter(it -> !it.equals(findings)).forEach(it -> it.ended(outcome));
     states.dropRepeats(findings::knows);

@@ -7,6 +7,7 @@ import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
+import dev.assay.search.cover.Missing;
 import dev.assay.search.finding.Finding;
 import dev.assay.search.finding.Findings;
 import dev.assay.search.finding.WaiverCheck;
@@ -197,7 +198,7 @@ final class SearchRecord {
             target.scope().unavailable(),
             List.copyOf(sources.values()))
         .with(ending.stopped(), target.namesLeader())
-        .ended(ending.end(), reach.unreached(target));
+        .ended(ending.end(), reach.unreached(target), generators.covering.coverage.table());
   }
 
   /** Rewrites the summaries in the search's folder. */
@@ -207,7 +208,7 @@ final class SearchRecord {
         SearchVerdict.leads(
             findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList());
     List<SearchSummary.Point> points = generators.crashes.table();
-    List<String> missing = generators.essential.missing();
+    Missing missing = generators.covering.coverage.missing();
     SearchVerdict verdict =
         SearchVerdict.of(leads, points, trials, reached, missing, ending.ranOutOfTime())
             .despite(suspicion)

@@ -2,7 +2,6 @@ package dev.assay.search;
 
 import dev.assay.batch.CauseGroup;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.checker.verdict.Words;
 import dev.assay.report.suite.SearchSummary.End;
 import dev.assay.report.suite.SearchSummary.Failure;
 import dev.assay.report.suite.SearchSummary.Finding;
@@ -14,6 +13,7 @@ import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SearchSummary.Undone;
 import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
+import dev.assay.search.cover.Missing;
 import dev.assay.search.trial.Purpose;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,7 +32,8 @@ record SearchVerdict(Verdict verdict, String reason) {
               Purpose.MEMBERS,
               Purpose.START,
               Purpose.MIX,
-              Purpose.LEASE)
+              Purpose.LEASE,
+              Purpose.COVER)
           .map(Purpose::word)
           .toList();
 
@@ -56,15 +57,14 @@ record SearchVerdict(Verdict verdict, String reason) {
 
   /**
    * If none of the {@link #leads} remains after the waivers, the search is valid only if it hit a
-   * crash point, if any, most trials had a verdict, and nothing {@linkplain EssentialTrials
-   * essential} is {@code missing}.
+   * crash point, if any, most trials had a verdict, and nothing is {@code missing}.
    */
   static SearchVerdict of(
       List<Finding> leads,
       List<Point> points,
       List<Trial> trials,
       Reached reached,
-      List<String> missing,
+      Missing missing,
       boolean ranOutOfTime) {
     if (trials.isEmpty()) {
       String stopped = reached.stopped().trials() == 0 ? "" : ": " + reached.stopped().text();
@@ -84,9 +84,7 @@ record SearchVerdict(Verdict verdict, String reason) {
     String advice = ranOutOfTime ? "; a larger --time-budget may help" : "";
     String gap = gap(trials, passed, points, reached, advice);
     if (gap.isEmpty() && !missing.isEmpty()) {
-      gap =
-          "No trial with a verdict tested %s (--faults and --workload select what must be tested)%s"
-              .formatted(Words.list(missing), advice);
+      gap = missing.text() + advice;
     }
     return gap.isEmpty()
         ? new SearchVerdict(Verdict.VALID, "No finding" + besides + done)

@@ -73,7 +73,8 @@ final class Shares {
    * ends a trial early or waits for a deadline, and so says nothing about the yield.
    */
   void add(Outcome outcome, Feedback news, long millis) {
-    if (!outcome.anomaly().isEmpty() && outcome.job().finding() == 0) {
+    boolean violation = !outcome.anomaly().isEmpty() && outcome.job().finding() == 0;
+    if (violation || outcome.job().purpose() == Purpose.COVER) {
       return;
     }
     Reach reach = reach(outcome, news);
@@ -119,7 +120,7 @@ final class Shares {
       case CRASH ->
           new Reach(proven * unseen(Set.of(Objects.requireNonNull(job.aim()).key())), 2.5);
       case SHRINK -> new Reach(outcome.shrunk() != null && outcome.shrunk().minimal() ? 1 : 0, 10);
-      case REPLAY, VARY, DIAGNOSE -> new Reach(0, 0);
+      case COVER, REPLAY, VARY, DIAGNOSE -> new Reach(0, 0);
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.assay.search;
 
 import dev.assay.checker.history.Voters;
+import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -171,9 +172,7 @@ public record TrialRunner(
     RunFiles run = checked.result().files();
     String folder = files.link(run.folder());
     Feedback feedback = outcome.feedback();
-    if (outcome.status() != Status.INVALID
-        && job.trial().stretches().isEmpty()
-        && !job.trial().testsLeases()) {
+    if (outcome.status() != Status.INVALID && job.trial().seeksCrashPoints()) {
       var reader = new CrashPointReader(hostings.of(job.trial()), job.trial(), checked);
       feedback = reader.feedback(outcome.proven()).with(reader.states(folder, states::covers));
     }
@@ -187,6 +186,7 @@ public record TrialRunner(
     if (!job.trial().kinds().contains(FaultKind.MEMBERSHIP.word())) {
       feedback = feedback.withNonVoters(Voters.othersAtEnd(checked.history()));
     }
+    feedback = feedback.withSituations(SituationRecogniser.count(checked.history()));
     return outcome.with(feedback.with(trace, activity)).in(folder, outcome.millis(), own);
   }
 

@@ -5,6 +5,7 @@ import dev.assay.report.suite.Status;
 import dev.assay.search.budget.Parallelism;
 import dev.assay.search.budget.TimeBudget;
 import dev.assay.search.budget.TrialDurations;
+import dev.assay.search.cover.CoveringTrials;
 import dev.assay.search.finding.Avoidance;
 import dev.assay.search.finding.Finding;
 import dev.assay.search.trial.Feedback;
@@ -18,16 +19,14 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next trial. A trial that checks a violation comes first, and then one that leads to
- * crash points. In the second half of a search without findings, so do the {@link EssentialTrials}.
- * Otherwise, it comes from the generator that has had the least time for its {@linkplain Shares
- * share}.
+ * Chooses the next trial. A trial that checks a violation comes first, then one of the {@link
+ * CoveringTrials} as far as their time allows, and then one that leads to crash points. Otherwise,
+ * it comes from the generator that has had the least time for its {@linkplain Shares share}.
  */
 final class TrialScheduler {
   /** A running trial is charged at least this. */
@@ -42,6 +41,9 @@ final class TrialScheduler {
 
   /** The replays that {@link #mayWait} get this part of one lane. */
   private static final double REPLAY_SHARE = 0.5;
+
+  /** Until the situations are covered, they get this part of the time. */
+  private static final double COVER_SHARE = 0.4;
 
   /** A trial that runs alone is charged for this many lanes. */
   private static final int ALONE_LANES = 4;
@@ -86,11 +88,19 @@ final class TrialScheduler {
         || jobs.size() >= lanes.open(limits, budget, jobs.size())) {
       return null;
     }
-    Job urgent = urgent(budget, jobs, limits).orElse(null);
+    Job urgent =
+        generators.nextCheck(it -> mayWait(it, budget)).filter(budget::admitsCheck).orElse(null);
     if (urgent != null) {
       return urgent.alone() && !jobs.isEmpty() ? null : urgent;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
+    return covering(budget, turn)
+        .filter(it -> lanes.hasRoom(it, jobs, limits))
+        .orElseGet(() -> drawn(budget, limits, jobs, turn));
+  }
+
+  private @Nullable Job drawn(
+      TimeBudget budget, Parallelism limits, List<Job> jobs, Generator.Turn turn) {
     boolean early = needsCrashPoint(jobs);
     Job scenario = !early && needsScenario(jobs) ? proposal(Purpose.LEARN, turn) : null;
     if (scenario != null && budget.admits(scenario) && lanes.hasRoom(scenario, jobs, limits)) {
@@ -119,18 +129,16 @@ final class TrialScheduler {
     return next;
   }
 
-  private Optional<Job> urgent(TimeBudget budget, List<Job> jobs, Parallelism limits) {
-    return generators
-        .nextCheck(it -> mayWait(it, budget))
-        .filter(budget::admitsCheck)
-        .or(() -> essential(budget).filter(it -> lanes.hasRoom(it, jobs, limits)));
-  }
-
-  /** In the first half, the generators mostly reach it all, in an order that the seed decides. */
-  private Optional<Job> essential(TimeBudget budget) {
-    return budget.isHalfSpent() && generators.findings.count() == 0
-        ? generators.essential.next().map(generators::placed).filter(budget::admits)
-        : Optional.empty();
+  /** In the second half of a search without findings, nothing delays what its verdict needs. */
+  private Optional<Job> covering(TimeBudget budget, Generator.Turn turn) {
+    boolean late = budget.isHalfSpent() && generators.findings.count() == 0;
+    long all = spentMillis.values().stream().mapToLong(it -> it).sum();
+    boolean due = spentMillis.getOrDefault(Purpose.COVER, 0L) <= COVER_SHARE * all;
+    return (late ? generators.covering.required(turn) : Optional.<Job>empty())
+        .map(generators::placed)
+        .filter(budget::admits)
+        .or(() ->
+            Optional.ofNullable(due ? proposal(Purpose.COVER, turn) : null).filter(budget::admits));
   }
 
   /**
@@ -180,7 +188,7 @@ final class TrialScheduler {
    * trials. So from the second trial on, one lane works towards a crash point.
    */
   private boolean needsCrashPoint(List<Job> jobs) {
-    return !spentMillis.isEmpty()
+    return spentMillis.keySet().stream().anyMatch(it -> it != Purpose.COVER)
         && crashSearchTrials < MAX_EARLY_TRIALS
         && jobs.stream().noneMatch(each -> each.purpose().searchesCrashes())
         && generators.crashes.table().stream().noneMatch(SearchSummary.Point::hit);
@@ -200,7 +208,7 @@ final class TrialScheduler {
 
   private @Nullable Job proposal(Purpose purpose, Generator.Turn turn) {
     try {
-      Generator generator = Objects.requireNonNull(generators.all.get(purpose));
+      Generator generator = generators.all.getOrDefault(purpose, generators.covering);
       Job job = errors.hasGivenUp(purpose) ? null : generator.next(turn);
       return job == null ? null : generators.placed(job);
     } catch (RuntimeException | AssertionError | StackOverflowError error) {

@@ -83,8 +83,8 @@ class ChainTrialsTest {
 
   @Test
   void aResumedSearchContinuesWithTheNextStretches() {
-    OneLane first = new OneLane(TARGET, WHOLE);
-    OneLane resumed = new OneLane(TARGET, WHOLE);
+    OneLane first = new OneLane(TARGET, WHOLE).covered();
+    OneLane resumed = new OneLane(TARGET, WHOLE).covered();
     List<Outcome> journal = search(first, 5, true);
     for (Outcome outcome : journal) {
       resumed.scheduler.started(outcome.job());

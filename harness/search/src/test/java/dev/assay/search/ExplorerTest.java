@@ -283,8 +283,8 @@ class ExplorerTest {
     SearchSummary table = search.run(ofMinutes(20));
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
-        .containsExactly(Purpose.WALKS, Purpose.SHRINK);
-    assertThat(table.findings().getFirst().source()).isEqualTo("walks");
+        .containsExactly(Purpose.COVER, Purpose.SHRINK);
+    assertThat(table.findings().getFirst().source()).isEqualTo("situations");
     assertThat(table.findings().getFirst().state()).endsWith("then shrunk");
   }
 

@@ -107,7 +107,9 @@ final class HostingChoiceTest {
       Job job = search.start();
       assertThat(job.trial().realTime())
           .as(job.title())
-          .isEqualTo(job.trial().stretches().isEmpty());
+          .isEqualTo(
+              (job.trial().stretches().isEmpty() && job.purpose() != Purpose.COVER)
+                  || job.trial().kinds().stream().anyMatch(Searches.REAL_ONLY::contains));
       search.end(Searches.valid(job, hostings.combined()));
     }
   }

@@ -62,7 +62,7 @@ final class LeaseTrialsTest {
             Map::of,
             plain.nonVoters(),
             clients,
-            List.of()));
+            Scope.usual().promises()));
   }
 
   private static List<Job> jobs(Target target) {
@@ -211,9 +211,9 @@ final class LeaseTrialsTest {
   }
 
   @Test
-  void aTrustedServerGetsOnlyTrialsOfLeases() {
+  void aTrustedServerGetsOnlyTrialsOfSituationsAndLeases() {
     LeaseClaims library = new LeaseClaims(2_000, 0, false, true, false);
-    assertThat(purposes(library)).containsOnly(Purpose.LEASE);
+    assertThat(purposes(library)).containsOnly(Purpose.COVER, Purpose.LEASE);
     assertThat(purposes(LEASE)).contains(Purpose.LEASE, Purpose.CRASH);
   }
 

@@ -6,8 +6,10 @@ import dev.assay.search.budget.Parallelism;
 import dev.assay.search.budget.TimeBudget;
 import dev.assay.search.finding.Findings;
 import dev.assay.search.finding.WaiverCheck;
+import dev.assay.search.trial.Generator;
 import dev.assay.search.trial.Hostings;
 import dev.assay.search.trial.Job;
+import dev.assay.search.trial.Omission;
 import dev.assay.search.trial.Outcome;
 import dev.assay.search.trial.Target;
 import java.nio.file.Path;
@@ -38,6 +40,16 @@ final class OneLane {
     scheduler = new TrialScheduler(hostings, generators, new TrialErrors(hostings, files, _ -> {}));
     Trials loop = new Trials(1, Duration.ofDays(1), () -> 0);
     budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations);
+  }
+
+  /** Leaves all further time to the other generators. */
+  OneLane covered() {
+    Generator.Turn turn = Searches.turn(Omission.NONE);
+    for (Job job; (job = generators.covering.next(turn)) != null; ) {
+      generators.covering.started(job);
+      generators.covering.ended(Searches.valid(job, Searches.virtual()));
+    }
+    return this;
   }
 
   Job start() {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
+import dev.assay.search.cover.Missing;
 import dev.assay.search.trial.Purpose;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +22,8 @@ class SearchVerdictTest {
         List.of(
             new SearchSummary.Trial("learn", Status.VALID, true, 1, 1, null),
             new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
-    return SearchVerdict.of(List.of(), points, trials, SearchSummary.Reached.NONE, List.of(), true)
+    return SearchVerdict.of(
+            List.of(), points, trials, SearchSummary.Reached.NONE, Missing.NOTHING, true)
         .verdict()
         .word();
   }
@@ -38,7 +41,7 @@ class SearchVerdictTest {
   }
 
   @Test
-  void aSearchThatLacksAnEssentialFaultNamesIt() {
+  void aSearchThatLacksARequiredSituationNamesItAndItsTime() {
     var trials = List.of(new SearchSummary.Trial("crash", Status.VALID, true, 2, 1, null));
     SearchVerdict verdict =
         SearchVerdict.of(
@@ -46,10 +49,17 @@ class SearchVerdictTest {
             List.of(),
             trials,
             SearchSummary.Reached.NONE,
-            List.of("the fault pause"),
+            new Missing(
+                List.of(new SituationRow("", "locks", "pause of a node", true, 0, "")),
+                List.of("set"),
+                4_200),
             true);
     assertThat(verdict.verdict().word()).isEqualTo("unknown");
-    assertThat(verdict.reason()).contains("tested the fault pause", "--time-budget", "--faults");
+    assertThat(verdict.reason())
+        .contains(
+            "1 required situation (locks: pause of a node) and the workload set, which may take 5",
+            "--time-budget",
+            "--faults");
   }
 
   @Test
@@ -66,7 +76,7 @@ class SearchVerdictTest {
     var trials = List.of(new SearchSummary.Trial(purpose.word(), Status.VALID, true, 1, 1, null));
     var reached =
         new SearchSummary.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
-    return SearchVerdict.of(List.of(), List.of(), trials, reached, List.of(), true)
+    return SearchVerdict.of(List.of(), List.of(), trials, reached, Missing.NOTHING, true)
         .verdict()
         .word();
   }

@@ -90,10 +90,18 @@ final class Searches {
         new CrashPoint(Phases.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
     Feedback seen =
         Feedback.of(
-            job.trial().plan().runsDuringStart() ? List.of() : points, List.of(), "0", 1_000, null);
+            job.trial().plan().runsDuringStart() || job.purpose() == Purpose.COVER
+                ? List.of()
+                : points,
+            List.of(),
+            "0",
+            1_000,
+            null);
     int stretches = job.trial().stretches().size();
     // If further stretches took no time, the trials would grow to the largest possible schedule.
     long millis = stretches == 0 ? 1_000 : Math.max(20_000, 1_000L * stretches);
+    seen =
+        seen.withSituations(job.situations().stream().collect(Collectors.toMap(it -> it, _ -> 1L)));
     return Outcome.of(job, Status.VALID, true, "", millis).with(seen.with(null, reached(job)));
   }
 

@@ -57,9 +57,24 @@ class TrialSchedulerTest {
     assertThat(later).contains(Purpose.WALKS, Purpose.START, Purpose.MIX, Purpose.CRASH);
   }
 
-  private static List<Purpose> firstSlowTrials(int count, boolean hitsPoints) {
+  @Test
+  void theSituationsComeFirstButLeaveMostOfTheTimeToTheOtherGenerators() {
     Target target = Searches.virtual();
     OneLane lane = new OneLane(target, new Shard(1, 1));
+    List<Purpose> order = new ArrayList<>();
+    while (order.size() < 10) {
+      Job job = lane.start();
+      lane.end(Searches.valid(job, target).in("", 10_000, null));
+      order.add(job.purpose());
+    }
+    assertThat(order).startsWith(Purpose.COVER, Purpose.WALKS);
+    assertThat(order).filteredOn(Purpose.COVER::equals).hasSize(4);
+    assertThat(lane.generators.covering.coverage.missing().situations()).isEmpty();
+  }
+
+  private static List<Purpose> firstSlowTrials(int count, boolean hitsPoints) {
+    Target target = Searches.virtual();
+    OneLane lane = new OneLane(target, new Shard(1, 1)).covered();
     List<Purpose> order = new ArrayList<>();
     while (order.size() < count) {
       Job job = lane.start();
@@ -88,7 +103,7 @@ class TrialSchedulerTest {
   @Test
   void onRealTimeAThirdLaneRecordsTheScenariosWithTheBareQuorumAmongTheFirst() {
     Target target = StateTrialsTest.target();
-    OneLane search = new OneLane(target, new Shard(1, 1));
+    OneLane search = new OneLane(target, new Shard(1, 1)).covered();
     for (int trial = 0; trial < 8; trial++) {
       search.end(Searches.valid(search.start(), target).in("", 60_000, null));
     }

@@ -51,11 +51,13 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
       return Stream.concat(Stream.of(Row.counted("Trials finished", 0, "")), stopped()).toList();
     }
     if (reached.trustsServer()) {
-      return Stream.of(Stream.of(operations(), restarts()), assertions(), faults(), stopped())
+      return Stream.of(
+              situations(), Stream.of(operations(), restarts()), assertions(), faults(), stopped())
           .flatMap(rows -> rows)
           .toList();
     }
     return Stream.of(
+            situations(),
             Stream.of(operations(), elections(), restarts(), snapshots()),
             loads(),
             Stream.of(memberships()),
@@ -152,6 +154,28 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
     return Stream.of(
         new Row(
             "Not checked", Extent.NONE, result, anyFinished ? "" : stopped.advice(), List.of()));
+  }
+
+  private Stream<Row> situations() {
+    return reached.jobs().entrySet().stream().map(it -> situations(it.getKey(), it.getValue()));
+  }
+
+  private Row situations(String job, List<SituationRow> all) {
+    long count = all.stream().filter(it -> it.count() > 0).count();
+    List<SituationRow> lacking =
+        all.stream().filter(it -> it.required() && it.count() == 0).toList();
+    String result =
+        Wording.share(count, all.size())
+            + (lacking.isEmpty() ? "" : "; missing " + Wording.count(lacking.size()) + " required");
+    boolean untried = all.stream().anyMatch(it -> it.count() == 0 && it.missed().isEmpty());
+    Extent extent = count == all.size() ? Extent.ALL : count > 0 ? Extent.SOME : Extent.NONE;
+    String advice =
+        lacking.stream()
+            .filter(it -> !it.missed().isEmpty())
+            .map(it -> it.text() + ": " + it.missed())
+            .findFirst()
+            .orElse(untried ? goOn() : "");
+    return new Row("Situations of " + job, extent, result, advice, List.of());
   }
 
   private Row operations() {

@@ -7,11 +7,13 @@ import dev.assay.history.fault.ActionNames;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.report.text.Wording;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -260,7 +262,8 @@ public record SearchSummary(
       Stopped stopped,
       @JsonSetter(nulls = Nulls.AS_EMPTY) boolean reportsLeader,
       End end,
-      List<String> unreachedWorkloads) {
+      List<String> unreachedWorkloads,
+      List<SituationRow> situations) {
     public static final Reached NONE =
         new Reached(Activity.NONE, List.of(), List.of(), Map.of(), List.of());
 
@@ -272,6 +275,7 @@ public record SearchSummary(
       stopped = Objects.requireNonNullElse(stopped, Stopped.NONE);
       end = Objects.requireNonNullElse(end, End.TIME);
       unreachedWorkloads = List.copyOf(Objects.requireNonNullElse(unreachedWorkloads, List.of()));
+      situations = List.copyOf(Objects.requireNonNullElse(situations, List.of()));
       // Both are derived, so that the file of an earlier release has them too.
       happened = counts(activity, allowedKinds);
       never =
@@ -298,6 +302,7 @@ public record SearchSummary(
           Stopped.NONE,
           false,
           End.TIME,
+          List.of(),
           List.of());
     }
 
@@ -313,10 +318,11 @@ public record SearchSummary(
           others,
           leaderIsReported,
           end,
-          unreachedWorkloads);
+          unreachedWorkloads,
+          situations);
     }
 
-    public Reached ended(End how, List<String> unreached) {
+    public Reached ended(End how, List<String> unreached, List<SituationRow> table) {
       return new Reached(
           activity,
           allowedKinds,
@@ -328,7 +334,8 @@ public record SearchSummary(
           stopped,
           reportsLeader,
           how,
-          unreached);
+          unreached,
+          table);
     }
 
     private static Map<String, Long> counts(Activity activity, List<String> allowed) {
@@ -345,6 +352,13 @@ public record SearchSummary(
 
     /** A key of {@code unavailableKinds}, if the system rules them out. */
     public static final String CRASH_POINTS = "crash points";
+
+    /** The situations of each job. */
+    Map<String, List<SituationRow>> jobs() {
+      return situations.stream()
+          .collect(
+              Collectors.groupingBy(SituationRow::job, LinkedHashMap::new, Collectors.toList()));
+    }
 
     public boolean trustsServer() {
       return unavailableKinds.containsValue(TRUSTED);

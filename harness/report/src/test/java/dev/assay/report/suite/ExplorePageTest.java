@@ -209,7 +209,8 @@ class ExplorePageTest {
   @Test
   void aSearchThatTimeDidNotEndIsNotAdvisedToTakeMoreTime() throws IOException {
     for (End end : List.of(End.MAX_FINDINGS, End.OBSTACLE)) {
-      Reached reached = allowing(Map.of(), "kill", "delay").ended(end, List.of("lock", "set"));
+      Reached reached =
+          allowing(Map.of(), "kill", "delay").ended(end, List.of("lock", "set"), List.of());
       String body = body(table(List.of(finding(1, "")), List.of(), reached));
       assertThat(body)
           .containsSubsequence("A reason.", "Finding 1", "Workloads not reached", "lock, set")

@@ -25,11 +25,19 @@ public final class TrialDurations {
   /** The duration of each recent trial of leases, relative to its plan's. */
   private final List<Double> paces = new ArrayList<>();
 
-  private record Kind(boolean stretches, boolean state, boolean realTime) {
+  private record Kind(boolean stretches, boolean state, boolean realTime, boolean situations) {
     static Kind of(Job job) {
       Trial trial = job.trial();
-      return new Kind(!trial.stretches().isEmpty(), job.state() != null, trial.realTime());
+      return new Kind(
+          !trial.stretches().isEmpty(),
+          job.state() != null,
+          trial.realTime(),
+          trial.plan().awaitsSituations());
     }
+  }
+
+  private static boolean isPaced(Job job) {
+    return job.trial().testsLeases() && !job.trial().plan().awaitsSituations();
   }
 
   private static long waits(Job job) {
@@ -43,7 +51,7 @@ public final class TrialDurations {
     if (outcome.status() == Status.ERROR || job.finding() > 0) {
       return;
     }
-    if (job.trial().testsLeases()) {
+    if (isPaced(job)) {
       paces.add((double) outcome.millis() / Math.max(1, job.trial().millis()));
       paces.subList(0, Math.max(0, paces.size() - RECENT)).clear();
     } else {
@@ -58,7 +66,7 @@ public final class TrialDurations {
    * rounded down, because the first trial also sets up the sandbox.
    */
   public long expectedMillis(Job job) {
-    if (job.trial().testsLeases()) {
+    if (isPaced(job)) {
       List<Double> all = paces.stream().sorted().toList();
       return all.isEmpty() ? 0 : (long) (job.trial().millis() * all.get(3 * (all.size() - 1) / 4));
     }

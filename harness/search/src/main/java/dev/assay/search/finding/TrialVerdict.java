@@ -50,10 +50,7 @@ public final class TrialVerdict {
   /** Its feedback has only the suspect stretches. */
   public Outcome of(Job job) {
     Judgement judgement = run.judgement();
-    boolean proven =
-        job.trial().stretches().isEmpty()
-            ? provedAllFaults(job) && keptOrder(job.state())
-            : sawElection() || (run.spec().nodes() == 1 && judgement.faultsProven() > 0);
+    boolean proven = isProven(job, judgement);
     Set<String> nodes = Set.copyOf(run.spec().nodeNames());
     List<Guarantee> broken =
         RunFindings.violations(judgement).stream()
@@ -63,6 +60,16 @@ public final class TrialVerdict {
       return withoutViolation(job, proven, judgement);
     }
     return invalid(job, proven, broken, nodes);
+  }
+
+  /** A step that waits for a client's state may miss it, and its situation is then tried again. */
+  private boolean isProven(Job job, Judgement judgement) {
+    if (job.trial().plan().awaitsSituations()) {
+      return judgement.faultsProven() > 0;
+    }
+    return job.trial().stretches().isEmpty()
+        ? provedAllFaults(job) && keptOrder(job.state())
+        : sawElection() || (run.spec().nodes() == 1 && judgement.faultsProven() > 0);
   }
 
   private Outcome withoutViolation(Job job, boolean proven, Judgement judgement) {

@@ -237,7 +237,7 @@ abstract class StretchTrials implements Generator {
       trial = trial.plus(next);
       bytes += bytes(next);
       Trial whole = trial.plus(new Stretch(number + 1, tour.steps()));
-      Job longer = new Job(purpose, whole, 0, false, null, null, odds);
+      Job longer = new Job(purpose, whole, 0, false, null, null, odds, List.of());
       if (job != null && (bytes > FaultSchedule.MOST_BYTES * 9 / 10 || !turn.fits().test(longer))) {
         break;
       }

@@ -3,6 +3,7 @@ package dev.assay.search.trial;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.report.suite.Activity;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param writing null unless it has learned from sustained writes
  * @param trace null unless it ran on virtual time
  * @param nonVoters the nodes that did not vote at its end
+ * @param situations how often its history shows each situation, by id
  */
 public record Feedback(
     List<CrashPoint> points,
@@ -28,7 +30,8 @@ public record Feedback(
     @Nullable Writing writing,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trace trace,
     Activity activity,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> nonVoters) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> nonVoters,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> situations) {
   public static final Feedback NONE = suspecting(List.of());
 
   public Feedback { // Older journals lack these.
@@ -36,11 +39,22 @@ public record Feedback(
     suspects = Objects.requireNonNullElse(suspects, List.of());
     activity = Objects.requireNonNullElse(activity, Activity.NONE);
     nonVoters = Objects.requireNonNullElse(nonVoters, List.of());
+    situations = Objects.requireNonNullElse(situations, Map.of());
   }
 
   public static Feedback suspecting(List<Long> stretches) {
     return new Feedback(
-        List.of(), List.of(), "", 0, stretches, List.of(), null, null, Activity.NONE, List.of());
+        List.of(),
+        List.of(),
+        "",
+        0,
+        stretches,
+        List.of(),
+        null,
+        null,
+        Activity.NONE,
+        List.of(),
+        Map.of());
   }
 
   /** The feedback of a trial that may have crash points. */
@@ -60,7 +74,8 @@ public record Feedback(
         writing,
         null,
         Activity.NONE,
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   public Feedback with(
@@ -75,7 +90,8 @@ public record Feedback(
         writing,
         trace,
         activity,
-        nonVoters);
+        nonVoters,
+        situations);
   }
 
   public Feedback with(List<StateCut> otherStates) {
@@ -93,7 +109,8 @@ public record Feedback(
         writing,
         otherTrace,
         otherActivity,
-        nonVoters);
+        nonVoters,
+        situations);
   }
 
   public Feedback withNonVoters(List<String> nodes) {
@@ -107,6 +124,22 @@ public record Feedback(
         writing,
         trace,
         activity,
-        nodes);
+        nodes,
+        situations);
+  }
+
+  public Feedback withSituations(Map<String, Long> counts) {
+    return new Feedback(
+        points,
+        templates,
+        roles,
+        electionMillis,
+        suspects,
+        states,
+        writing,
+        trace,
+        activity,
+        nonVoters,
+        counts);
   }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param state the crash state on which it starts, instead of running the plan; else null
  * @param aim null unless its purpose is a crash
  * @param odds those from which its stretches were drawn; else null
+ * @param situations the ids of those at which it is aimed
  */
 public record Job(
     Purpose purpose,
@@ -25,7 +26,8 @@ public record Job(
     boolean alone,
     @Nullable StateCut state,
     @Nullable CrashAim aim,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> odds) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> odds,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> situations) {
   public Job(
       Purpose purpose,
       Trial trial,
@@ -33,11 +35,15 @@ public record Job(
       boolean alone,
       @Nullable StateCut state,
       @Nullable CrashAim aim) {
-    this(purpose, trial, finding, alone, state, aim, null);
+    this(purpose, trial, finding, alone, state, aim, null, List.of());
   }
 
   public Job(Purpose purpose, Trial trial) {
     this(purpose, trial, 0, false, null, null);
+  }
+
+  public static Job covering(Trial trial, List<String> situations) {
+    return new Job(Purpose.COVER, trial, 0, false, null, null, null, List.copyOf(situations));
   }
 
   public static Job on(StateCut state, boolean alone) {
@@ -54,16 +60,25 @@ public record Job(
       @Nullable StateCut state,
       @Nullable CrashAim aim,
       @Nullable Map<String, Integer> odds,
+      @Nullable List<String> situations,
       @Nullable List<String> features) {
     if (features == null) {
-      return new Job(purpose, script, finding, Boolean.TRUE.equals(alone), state, aim, odds);
+      return new Job(
+          purpose,
+          script,
+          finding,
+          Boolean.TRUE.equals(alone),
+          state,
+          aim,
+          odds,
+          Objects.requireNonNullElse(situations, List.of()));
     }
     CrashAim stored = purpose == Purpose.CRASH ? CrashAim.ofFeatures(features) : null;
     return new Job(purpose, script, finding, features.contains("alone"), state, stored);
   }
 
   public Job with(Trial other) {
-    return new Job(purpose, other, finding, alone, state, aim, odds);
+    return new Job(purpose, other, finding, alone, state, aim, odds, situations);
   }
 
   public String title() {
@@ -80,7 +95,7 @@ public record Job(
       case STATE -> Objects.requireNonNull(state).title();
       case CRASH -> Objects.requireNonNull(aim).title();
       case MIX, VARY -> trial.workload() + " with " + String.join(", ", trial.kinds());
-      case LEASE ->
+      case LEASE, COVER ->
           trial.workload()
               + (trial.kinds().isEmpty()
                   ? " for %d s without faults".formatted(trial.millis() / 1_000)

@@ -22,6 +22,7 @@ public enum Purpose {
   MEMBERS("membership changes"),
   START("first starts"),
   LEASE("leases"),
+  COVER("situations"),
   REPLAY("replays"),
   /** All runs that shrink a finding. In older journals, one such run. */
   SHRINK("shrinking"),
@@ -62,6 +63,6 @@ public enum Purpose {
 
   /** Whether its trials on real time search with faults that need idle processors. */
   public boolean dependsOnTiming() {
-    return Set.of(CHAINS, MEMBERS, START, SNAPSHOTS, CRASH, MIX, LEASE).contains(this);
+    return Set.of(CHAINS, MEMBERS, START, SNAPSHOTS, CRASH, MIX, LEASE, COVER).contains(this);
   }
 }

@@ -18,7 +18,6 @@ import java.util.function.ToIntFunction;
  *     reasons
  * @param sharing whether the search has trials on real time beside those on virtual time
  * @param tunable the settings that trials vary
- * @param claimed see {@link dev.assay.nemesis.EssentialFaults#claimed}
  */
 public record Scope(
     boolean syncsFolders,
@@ -30,7 +29,16 @@ public record Scope(
     Abilities.Tunable tunable,
     NonVoters nonVoters,
     Clients clients,
-    List<String> claimed) {
+    Promises promises) {
+  /**
+   * What decides which situations must be tested.
+   *
+   * @param faults see {@link dev.assay.nemesis.EssentialFaults#claimed}
+   * @param failover whether a majority is claimed to serve without the others
+   */
+  public record Promises(
+      List<String> faults, boolean failover, long recoveryMillis, boolean followsLeader) {}
+
   /**
    * What the clients can do.
    *
@@ -74,7 +82,7 @@ public record Scope(
         Map::of,
         new NonVoters(),
         Clients.PLAIN,
-        List.of());
+        new Promises(List.of(), true, 20_000, false));
   }
 
   public static Scope of(
@@ -95,7 +103,11 @@ public record Scope(
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
         clients,
-        claimed);
+        new Promises(
+            claimed,
+            system.claims().failoverMillis() > 0,
+            system.claims().recoveryMillis(),
+            system.clients().followsLeader()));
   }
 
   Scope withMoreNodes(boolean more) {
@@ -109,7 +121,7 @@ public record Scope(
         tunable,
         nonVoters,
         clients,
-        claimed);
+        promises);
   }
 
   public Scope withoutChains() {
@@ -123,7 +135,7 @@ public record Scope(
         tunable,
         nonVoters,
         clients,
-        claimed);
+        promises);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
@@ -138,6 +150,6 @@ public record Scope(
         tunable,
         others,
         clients,
-        claimed);
+        promises);
   }
 }

@@ -175,8 +175,7 @@ public record Target(
   public boolean records(Trial trial) {
     return computesStates()
         && suitsStates(trial.workload())
-        && trial.stretches().isEmpty()
-        && !trial.testsLeases()
+        && trial.seeksCrashPoints()
         && trial.faults().stream()
             .map(Fault::definition)
             .noneMatch(kind ->
@@ -248,7 +247,7 @@ public record Target(
   }
 
   /** The extras of a workload that the clients can perform. */
-  List<String> extras(String workload) {
+  public List<String> extras(String workload) {
     return catalog.named(workload) instanceof BuiltInWorkload ours
         ? ours.with(scope.clients().extras()).chosen()
         : List.of();

@@ -3,8 +3,10 @@ package dev.assay.search.trial;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Amid;
 import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Consequence;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.FaultTarget;
@@ -68,10 +70,15 @@ public record Trial(
     return Script.of(this);
   }
 
-  /** Whether it tests leases. Most of its time is then idle, and it looks for no crash points. */
+  /** Whether it tests leases. Most of its time is then idle. */
   public boolean testsLeases() {
     Variety variety = shape.variety();
     return variety != null && variety.features().chosen().contains(BuiltInWorkload.LEASES);
+  }
+
+  /** Whether its steps have fixed times and nodes, so that another trial can repeat a disk call. */
+  public boolean seeksCrashPoints() {
+    return stretches().isEmpty() && !testsLeases() && !plan.awaitsSituations();
   }
 
   public Trial withWorkload(String other) {
@@ -128,7 +135,12 @@ public record Trial(
   static Step untimed(Step step) {
     return step.when(
         step.conditions().stream()
-            .filter(it -> it instanceof Cue || it instanceof NodeSignal || it instanceof WithNext)
+            .filter(it ->
+                it instanceof Cue
+                    || it instanceof NodeSignal
+                    || it instanceof WithNext
+                    || it instanceof Amid
+                    || it instanceof Consequence)
             .toList());
   }
 

@@ -33,7 +33,7 @@ public record TrialSchedule(Target target, Trial trial) {
             Objects.requireNonNullElse(trial.shape().variety(), usual)
                 .withClassArchive(archives)
                 .lines(),
-            target.watchesDisks() && trial.stretches().isEmpty() && !trial.testsLeases()
+            target.watchesDisks() && trial.seeksCrashPoints()
                 ? PlanCodec.WATCH_DISKS + "=true\n"
                 : "",
             trial.plan().runsDuringStart() ? PlanCodec.DURING_START + "=true\n" : "",
