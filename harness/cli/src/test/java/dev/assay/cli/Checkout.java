@@ -24,6 +24,22 @@ record Checkout(Path folder) {
   /** What commands said, and how the last one ended. */
   record Said(int exitCode, String text) {}
 
+  interface Shell {
+    Said type(String commands) throws IOException, InterruptedException;
+  }
+
+  /** On a busy machine, a search may ask for more time. It then continues where it has stopped. */
+  static Said search(Shell shell, String commands) throws IOException, InterruptedException {
+    Said said = shell.type(commands);
+    for (int more = 0;
+        more < 4 && said.text().contains("a larger --time-budget may help");
+        more++) {
+      String options = said.text().replaceFirst("(?s).*\nresume: +\\S+([^\n]*).*", "$1");
+      said = shell.type("assay" + options + " --time-budget 1m");
+    }
+    return said;
+  }
+
   static Checkout create(Path folder) throws IOException {
     Files.createDirectories(folder.resolve("target"));
     Path dist = folder.resolve("target/dist");

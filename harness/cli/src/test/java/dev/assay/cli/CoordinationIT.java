@@ -35,11 +35,15 @@ final class CoordinationIT {
 
   private static String type(int exitCode, String commands)
       throws IOException, InterruptedException {
-    Map<String, String> variables =
-        Map.of("ROOT", SourceTree.ofProject().root().toString(), "PATH", Checkout.path(folder));
-    Checkout.Said said = Checkout.type(folder, commands, variables);
+    Checkout.Said said = type(commands);
     assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
     return said.text();
+  }
+
+  private static Checkout.Said type(String commands) throws IOException, InterruptedException {
+    Map<String, String> variables =
+        Map.of("ROOT", SourceTree.ofProject().root().toString(), "PATH", Checkout.path(folder));
+    return Checkout.type(folder, commands, variables);
   }
 
   @Test
@@ -85,8 +89,11 @@ final class CoordinationIT {
   @Tag("slow")
   @Test
   void theTemplatePassesASearch() throws Exception {
-    assertThat(type(0, "assay explore my-lock/assay.yaml --time-budget 1m --seed 1"))
-        .contains("No finding");
+    Checkout.Said said =
+        Checkout.search(
+            CoordinationIT::type, "assay explore my-lock/assay.yaml --time-budget 1m --seed 1");
+    assertThat(said.exitCode()).as(said.text()).isZero();
+    assertThat(said.text()).contains("No finding");
   }
 
   @ParameterizedTest

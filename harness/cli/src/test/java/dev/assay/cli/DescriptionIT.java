@@ -90,7 +90,10 @@ final class DescriptionIT {
         .contains("again:  ./assay run --replay results/");
     assertThat(folder.resolve("results/latest/junit.xml"))
         .content()
-        .contains("--file " + folder.toRealPath().resolve("my/assay.yaml"), "--concurrency 6");
+        .contains("repeat: ./assay run --replay results/");
+    assertThat(folder.resolve("results/latest/run.json"))
+        .content()
+        .contains(folder.toRealPath().resolve("my/assay.yaml").toString(), "\"concurrency\" : 6");
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()
         .contains("\"followsLeader\":true", "\"answeredBy\":\"n");

@@ -55,15 +55,8 @@ final class ExamplesIT {
     return Checkout.type(folder, commands, Map.of("PATH", Checkout.path(folder), "FROM", examples));
   }
 
-  /** On a busy machine, a search may ask for more time. It then continues where it has stopped. */
   private void assertEnds(int exitCode, String where, String commands) throws Exception {
-    Checkout.Said said = type("cd " + where + "; " + commands);
-    for (int more = 0;
-        more < 4 && said.text().contains("a larger --time-budget may help");
-        more++) {
-      String resume = printed("resume", said.text()).replaceFirst("^\\S+", "assay");
-      said = type("cd " + where + "; " + resume + " --time-budget 1m");
-    }
+    Checkout.Said said = Checkout.search(next -> type("cd " + where + "; " + next), commands);
     assertThat(said.exitCode()).as(commands + "\n" + said.text()).isEqualTo(exitCode);
   }
 
