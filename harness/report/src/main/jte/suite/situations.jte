@@ -10,19 +10,19 @@
   <details open="${rows.stream().anyMatch(row -> row.required() && row.count() == 0)}">
     <summary>${job.getKey()}: ${Wording.share(reached, rows.size())} reached</summary>
     <div>
-      <table class="reached stacked">
-        @template.parts.headings("Situation", "Reached", "Notes")
+      <table class="stacked">
+        @template.parts.headings("Reached", "Situation", "Notes")
         <tbody>
           @for(var row : rows)
             <tr>
               <th scope="row">
                 @if(row.count() > 0)
-                  @template.parts.badge("valid", "✓", row.text())
+                  @template.parts.badge("valid", "✓", Wording.count(row.count(), "time"))
                 @else
-                  @template.parts.badge("unknown", "○", row.text())
+                  @template.parts.badge("unknown", "○", "never")
                 @endif
               </th>
-              <td>${row.count() > 0 ? Wording.count(row.count(), "time") : "never"}</td>
+              <td>${row.text()}</td>
               <td>${row.required() ? "Required. " : ""}${row.missed()}</td>
             </tr>
           @endfor

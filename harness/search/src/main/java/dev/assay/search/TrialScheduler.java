@@ -94,7 +94,7 @@ final class TrialScheduler {
       return urgent.alone() && !jobs.isEmpty() ? null : urgent;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
-    return covering(budget, turn)
+    return covering(budget, jobs, turn)
         .filter(it -> lanes.hasRoom(it, jobs, limits))
         .orElseGet(() -> drawn(budget, limits, jobs, turn));
   }
@@ -130,10 +130,11 @@ final class TrialScheduler {
   }
 
   /** In the second half of a search without findings, nothing delays what its verdict needs. */
-  private Optional<Job> covering(TimeBudget budget, Generator.Turn turn) {
+  private Optional<Job> covering(TimeBudget budget, List<Job> jobs, Generator.Turn turn) {
     boolean late = budget.isHalfSpent() && generators.findings.count() == 0;
     long all = spentMillis.values().stream().mapToLong(it -> it).sum();
-    boolean due = spentMillis.getOrDefault(Purpose.COVER, 0L) <= COVER_SHARE * all;
+    boolean yields = late && hostings.combined().triesCrashes() && needsCrashPoint(jobs);
+    boolean due = !yields && spentMillis.getOrDefault(Purpose.COVER, 0L) <= COVER_SHARE * all;
     return (late ? generators.covering.required(turn) : Optional.<Job>empty())
         .map(generators::placed)
         .filter(budget::admits)
