@@ -132,7 +132,8 @@ final class DeviationsIT {
   @Tag("slow")
   void aStretchDoesWithoutAResetThatFindsNoConnection() throws IOException, InterruptedException {
     String more =
-        "reset 20 10 stretch=2 roles=leader peers=f1 waitMillis=20 await=usual+writes:30\n";
+        "reset 20 10 stretch=2 roles=leader peers=f1 waitMillis=20 optional=true"
+            + " await=usual+writes:30\n";
     assertThat(history(ELECTION + more))
         .filteredOn(entry -> entry.f().equals("reset") && entry.type() == EntryType.INFO)
         .first()
