@@ -438,7 +438,6 @@ class StretchesInARunTest {
   }
 
   @Test
-  @Tag("slow")
   void aFailoverThatStallsOnlyDuringTheStretchesIsInvalid() {
     Trial trial = new Trial(3);
     trial.failoverMillis = 3_000;
@@ -452,7 +451,6 @@ class StretchesInARunTest {
   }
 
   @Test
-  @Tag("slow")
   void aStallShorterThanTheClaimedFailoverIsValid() {
     Trial trial = new Trial(3);
     trial.cluster.stallFromMillis = 1_500;
@@ -490,7 +488,6 @@ class StretchesInARunTest {
   }
 
   @Test
-  @Tag("slow")
   void aServerThatReportsNoRolesStillLosesManyLeaders() {
     Trial trial = new Trial(3);
     trial.cluster.reportsRoles = false;
@@ -558,7 +555,6 @@ class StretchesInARunTest {
   }
 
   @Test
-  @Tag("slow")
   void aLeaderThatStepsDownAndIsElectedAgainAtOnceDoesNotChangeThePace() {
     Trial trial = new Trial(3);
     trial.cluster.electionMillis = 1_000;

@@ -110,7 +110,9 @@ class LiveTrialsTest {
       List<Step> steps = job.trial().steps();
       for (Fault fault : job.trial().faults()) {
         if (fault.definition().has(FaultKind.Trait.RESTARTS)) {
-          assertThat(Trial.roles(fault)).hasSize(1);
+          // A situation's fault has no roles, and hits the one node that its step finds.
+          assertThat(Trial.roles(fault)).hasSize(job.purpose() == Purpose.COVER ? 0 : 1);
+          assertThat(fault.definition()).isNotEqualTo(FaultKind.KILL_ALL);
           int end = steps.stream().map(Step::id).toList().lastIndexOf(fault.id());
           assertThat(((Step.Heal) steps.get(end)).outcome())
               .as("seed %d: %s", SEED, job)

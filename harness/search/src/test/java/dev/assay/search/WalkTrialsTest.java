@@ -166,7 +166,7 @@ final class WalkTrialsTest {
 
   @Test
   void aKindOfFaultThatIsNeverProvenIsGivenUpByAllStretches() {
-    OneLane search = new OneLane(TARGET, WHOLE);
+    OneLane search = new OneLane(TARGET, WHOLE).covered();
     int withReset = 0;
     for (int trial = 0; trial < 80; trial++) {
       Job job = search.start();

@@ -51,7 +51,7 @@ public final class Coverage {
                 target.namesLeader() && target.place().nodes() > 1,
                 !promises.followsLeader(),
                 promises.failover() && target.minority() > 0,
-                target.canBlackOut()));
+                target.canBlackOut() && target.keepsData()));
   }
 
   /** A required situation needs the plainest workload, since others may check weaker guarantees. */
