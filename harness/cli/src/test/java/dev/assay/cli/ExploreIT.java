@@ -122,7 +122,8 @@ final class ExploreIT {
             + " --workload lock";
     String first = assay(2, explore);
     assertThat(first)
-        .contains("lock with partition", "no crash point", "log lines and role changes");
+        .contains(
+            "lock with kill, partition, pause", "no crash point", "log lines and role changes");
     Path search = only("part-1-of-2");
     try (DirectoryStream<Path> found = Files.newDirectoryStream(search, "explore-*")) {
       search = found.iterator().next();
@@ -141,7 +142,7 @@ final class ExploreIT {
     String printed = first.replaceFirst("(?s).*\nresume: \\S+ ([^\n]*).*", "$1");
     assertThat(assay(2, printed + " --time-budget 1s --verbose --parallel 1"))
         .contains("2 trials")
-        .doesNotContain("lock with partition");
+        .doesNotContain("lock with kill, partition, pause");
     assertThat(assay(2, "merge results")).contains("2/2");
   }
 }

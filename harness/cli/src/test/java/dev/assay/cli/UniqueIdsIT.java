@@ -54,7 +54,7 @@ final class UniqueIdsIT {
   @Tag("slow")
   void aSearchFindsThatARangeIsNotSynced() throws Exception {
     assertThat(assay(1, EXPLORE + " --set bug=unsynced --time-budget 2m"))
-        .contains("unique-ids: duplicated", "Not yet synced on n1");
+        .contains("unique-ids: duplicated", "(power-loss) of its schedule");
   }
 
   @Test

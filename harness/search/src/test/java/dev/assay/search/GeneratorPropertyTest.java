@@ -74,10 +74,10 @@ final class GeneratorPropertyTest {
       List.of("create", "write", "sync", "rename", "truncate", "delete");
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void everyTrialIsAScheduleThatParsesToItsPlan() {
     long first = Long.getLong("assay.seed", new SecureRandom().nextInt(1_000_000));
-    int searches = Integer.getInteger("assay.searches", 2);
+    int searches = Integer.getInteger("assay.searches", 10);
     // A crash state has no schedule, and a finding's trials repeat those of the others.
     Set<Purpose> untested = EnumSet.noneOf(Purpose.class);
     untested.addAll(new OneLane(Searches.virtual(), new Shard(1, 1)).generators.all.keySet());

@@ -325,7 +325,7 @@ class LiveTrialsTest {
   /** The clock faults of a search's mixes. {@code fails} sees a kind and how many came before. */
   private static List<String> clockFaults(BiPredicate<String, Integer> fails) {
     Target target = Searches.target(3, true).withoutChains();
-    OneLane search = new OneLane(target, new Shard(1, 1));
+    OneLane search = new OneLane(target, new Shard(1, 1)).covered();
     List<String> kinds = new ArrayList<>();
     for (int trial = 0; trial < 400; trial++) {
       Job job = search.start();
