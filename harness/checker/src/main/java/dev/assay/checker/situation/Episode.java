@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** A proven fault while it lasts, and what has happened under it. */
 final class Episode {
-  /** A holder that nobody has replaced for this many leases has kept its lease, or nobody can. */
+  /** After this many leases, a fault counts as long even if no rival has got the lock. */
   private static final int UNCONTESTED_LEASES = 3;
 
   /** A node that answers from its own copy does so within this time. */

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Sends a run's routine status queries. A node has one open at a time, whoever needed it, and an
- * unanswered one is repeated after a timeout.
+ * Sends a run's routine status queries. All callers share one open query for each node, and an
+ * unanswered query is repeated after a timeout.
  */
 public final class StatusPoller {
   public static final long GIVE_UP_NANOS = 3_000_000_000L;

@@ -39,7 +39,7 @@ public final class CoveringTrials implements Generator {
    */
   private static final List<Integer> SIZES = List.of(8, 3, 1, 1, 1);
 
-  /** A situation that is not required gets only so many attempts. */
+  /** A situation that is not required gets this number of attempts. */
   private static final int OPTIONAL_ATTEMPTS = 2;
 
   private static final long CALM_MILLIS = 2_000;
