@@ -492,7 +492,7 @@ final class SshHostsIT {
             assay(
                 2,
                 "explore --verbose --hosts h3 --faults kill,disk-slow --time-budget 1s --seed 1"))
-        .containsPattern("valid +learn");
+        .containsPattern("valid +register with kill");
     assertThat(assay(64, "suite --hosts h3 --parallel 2")).contains("with --hosts, --parallel");
     Path files = hosts().home("h3").resolve(".assay/10.45.0.13/files");
     FileTime changed = Files.getLastModifiedTime(files);
