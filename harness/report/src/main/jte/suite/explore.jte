@@ -57,7 +57,7 @@
   @if(!search.reached().situations().isEmpty())
     <section id="situations">
       <h2>Situations</h2>
-      @template.suite.situations(search.reached().jobs())
+      @template.suite.situations(search.reached().situations())
     </section>
   @endif
   <section id="search">

@@ -7,6 +7,7 @@
 !{boolean unknown = table.verdict() == Verdict.UNKNOWN;}
 @template.parts.masthead("suite, " + table.subject(), Breadcrumbs.above(page.file()), sections = @`
   <a href="#runs">Runs</a>
+  @if(!table.situations().isEmpty())<a href="#situations">Situations</a>@endif
   <a href="#faults">Faults</a>
   <a href="#reading">How to read this</a>
 `)
@@ -40,6 +41,12 @@
     <h2>${causes.isEmpty() ? "Runs" : "The other runs"}</h2>
     @template.suite.cases(page.others(), "Workload and faults", "Run")
   </section>
+  @if(!table.situations().isEmpty())
+    <section id="situations">
+      <h2>Situations</h2>
+      @template.suite.situations(table.situations())
+    </section>
+  @endif
   <section id="faults">
     <h2>Faults</h2>
     @if(table.kinds().isEmpty())
@@ -64,10 +71,11 @@
       guarantee, and its report has the counterexample. Unknown: no violation was found, but too
       little was exercised or a check was cut short. Not run: the run did not fit into the time
       budget, or the suite was cancelled. Left out: likewise, but the suite had chosen that run
-      itself, and another seed selects others. Error: the harness or the machine failed, which
-      implies nothing about the system under test. Waived: the run violated only guarantees listed
-      in the waiver file. The suite is valid if every run is valid, waived or left out, and every
-      fault kind was proven to be in effect at least once.
+      itself, and another seed selects others; or a run of situations had no verdict. Error: the
+      harness or the machine failed, which implies nothing about the system under test. Waived: the
+      run violated only guarantees listed in the waiver file. The suite is valid if every run is
+      valid, waived or left out, the required situations were reached, and every fault kind was
+      proven at least once.
     </p>
     <dl class="details">
       @template.parts.fact("Started", table.began())

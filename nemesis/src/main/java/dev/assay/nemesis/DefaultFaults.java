@@ -59,7 +59,7 @@ public final class DefaultFaults {
     List<String> claimed = EssentialFaults.claimed(spec, means, lease);
     List<String> used =
         Stream.concat(spec.faults().stream(), spec.faultPolicy().swarm().stream()).toList();
-    EssentialFaults.unproven(claimed, used)
+    EssentialFaults.unused(claimed, used)
         .forEach(kind -> kinds.put(kind, "claimed, but not tested in this run; use --faults"));
     for (Group group : means.addressed("", spec.nodes())) {
       String lack = means.lack(FaultKind.POWER_LOSS, group);

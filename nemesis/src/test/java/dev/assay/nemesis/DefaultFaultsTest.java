@@ -114,19 +114,15 @@ class DefaultFaultsTest {
   }
 
   @Test
-  void aPowerLossIsEssentialOnlyIfItIsClaimedAndAnyKindProvesItsFamily() {
+  void aPowerLossIsEssentialOnlyIfItIsClaimedAndAKindStandsForItsFault() {
     RunSpec described = run(LOSS).withOwn(RunSpec.Own.NONE.withFile("assay.yaml"));
-    List<String> kinds = List.of("partition-ring", "isolate-clients", "restart", LOSS, "delay");
     for (PowerLoss claim : PowerLoss.values()) {
       List<String> claimed = EssentialFaults.claimed(described, means(claim), LeaseClaims.NONE);
-      assertThat(EssentialFaults.among(kinds, claimed).contains(LOSS))
+      assertThat(claimed.contains(LOSS))
           .isEqualTo(claim == PowerLoss.CLAIMED || claim == PowerLoss.MINORITY);
     }
-    List<String> families = EssentialFaults.among(kinds, List.of(LOSS));
-    assertThat(families).containsExactly("kill", "partition", LOSS);
-    assertThat(EssentialFaults.unproven(families, List.of("isolate-clients", "kill-all")))
-        .containsExactly("partition", LOSS);
-    assertThat(EssentialFaults.unproven(families, List.of("partition-one", LOSS))).isEmpty();
+    assertThat(EssentialFaults.unused(List.of("bit-flip", LOSS), List.of("truncate", "kill-all")))
+        .containsExactly(LOSS);
   }
 
   @Test

@@ -105,7 +105,10 @@ final class DescriptionIT {
   void aRunThatIsLongerThanTheBudgetDoesNotFitIntoTwoLanes() throws Exception {
     skeleton();
     assertThat(
-            assay(2, "suite --file my/assay.yaml --time-limit 70s --time-budget 1m --parallel 2"))
+            assay(
+                2,
+                "suite --file my/assay.yaml --faults none --time-limit 70s --time-budget 1m"
+                    + " --parallel 2"))
         .contains("none of them fits into --time-budget 60s");
   }
 

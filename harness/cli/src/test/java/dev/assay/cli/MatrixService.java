@@ -78,6 +78,15 @@ final class MatrixService implements AutoCloseable {
           .toList();
     }
 
+    JsonNode suiteJson() {
+      return children(out)
+          .map(it -> it.resolve("suite.json"))
+          .filter(Files::exists)
+          .map(JSON::readTree)
+          .findAny()
+          .orElseThrow();
+    }
+
     /** The folder of its search, once that has begun. */
     Path search() {
       return children(out)

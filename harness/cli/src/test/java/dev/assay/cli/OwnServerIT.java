@@ -129,7 +129,10 @@ class OwnServerIT {
   void theSuiteRunsTheWorkloadsThatTheServerSupports() throws IOException, InterruptedException {
     AssayProcess good = suite("4s", "--faults", "kill");
     assertThat(good.exitCode()).as(good.err()).isZero();
-    assertThat(good.out().lines()).hasSize(2).allMatch(line -> line.contains("\"valid\""));
+    assertThat(good.out().lines())
+        .allMatch(line -> line.contains("\"valid\""))
+        .filteredOn(line -> !line.contains("required situations"))
+        .hasSize(2);
     assertThat(good.err())
         .contains("left out on http-registers: access, barrier")
         .contains("bank: the client does not declare the operations balances, open, transfer");

@@ -6,6 +6,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.compatibility.AssayCall;
 import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.SuitePage;
 import dev.assay.report.suite.SuiteTable;
 import java.io.IOException;
@@ -73,7 +74,19 @@ final class SampleTest {
     Path fresh = folder.resolve("suite.html");
     SuitePage.write(
         new SuiteTable(
-            Verdict.VALID, "", "", "", 1, 1, "", "", List.of(), List.of(), List.of(), Map.of()),
+            Verdict.VALID,
+            "",
+            "",
+            "",
+            1,
+            1,
+            "",
+            "",
+            List.of(),
+            List.of(),
+            List.of(new SituationRow("", "", "", true, 1, "", List.of())),
+            List.of(),
+            Map.of()),
         fresh);
 
     for (Path page : files(SAMPLE, "/suite.html")) {

@@ -2,11 +2,21 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.cover.CoverPlanner;
+import dev.assay.batch.cover.CoverRun;
+import dev.assay.batch.cover.CoverScope;
+import dev.assay.batch.cover.SystemTraits;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.History;
 import dev.assay.checker.situation.Situation;
+import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.cli.MatrixService.Result;
+import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The steps that a search writes for its required situations do bring them about. */
+/** The steps that a suite or a search writes for the required situations do bring them about. */
 @Tag("runs")
 final class SituationsIT {
   private static final int MOST_TRIALS = 30;
@@ -59,6 +69,46 @@ final class SituationsIT {
     String options = "--set mistake=%s --set job=%s".formatted(mistake, job);
     Result search = service.explore(options, "", it -> !it.trials().isEmpty());
     assertThat(search.trials().getFirst().path("anomaly").asString()).endsWith(anomaly);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"none, 0", "deposed-holder, 1"})
+  void aSuiteTestsTheRequiredSituationsOfItsFaults(String mistake, int exitCode) throws Exception {
+    Result suite =
+        service.suite(
+            "--faults client-cut --time-limit 3s --set job=lock --set mistake=" + mistake,
+            _ -> false);
+    assertThat(suite.exitCode()).as(suite.text()).isEqualTo(exitCode);
+    JsonNode json = suite.suiteJson();
+    assertThat(json.path("runs"))
+        .filteredOn(it -> it.path("name").asString().endsWith("required situations"))
+        .singleElement()
+        .matches(it -> it.path("status").asString().equals(exitCode == 0 ? "valid" : "invalid"));
+    assertThat(json.path("situations"))
+        .filteredOn(it -> it.path("required").asBoolean())
+        .singleElement()
+        .matches(it -> it.path("count").asInt() > 0 && !it.path("reports").isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {Situation.RECOVERY, Situation.RETURN})
+  void theStepsOfAPairBringItAbout(String beneath, @TempDir Path folder) throws Exception {
+    List<String> kinds =
+        List.of("kill", "kill-leader", "partition", "partition-leader", "pause", "pause-leader");
+    var scope = new CoverScope(RunRequest.DEFAULTS, SystemTraits.USUAL, List.of("register"), kinds);
+    CoverRun pairs =
+        new CoverPlanner(scope)
+            .next(
+                row -> row.situation().beneath().equals(beneath),
+                scope.workloads(),
+                _ -> true,
+                new SplittableRandom(MatrixService.SEED))
+            .orElseThrow();
+    Path schedule = Files.writeString(folder.resolve("pairs"), pairs.schedule());
+    Result run = service.run("--workload register --rate 20 --schedule " + schedule, "");
+    assertThat(run.exitCode()).as(run.text()).isZero();
+    List<Entry> history = History.read(run.run().resolve("history.jsonl")).entries();
+    assertThat(pairs.aims()).hasSize(3).isSubsetOf(SituationRecogniser.count(history).keySet());
   }
 
   private static boolean is(JsonNode trial, String status) {

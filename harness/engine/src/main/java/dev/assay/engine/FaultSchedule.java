@@ -14,6 +14,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.ScheduleParser.Line;
+import dev.assay.engine.system.Descriptions;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.QualifiedName;
 import dev.assay.workloads.BuiltInWorkload;
@@ -71,6 +72,17 @@ public final class FaultSchedule {
   /** Like {@link #read}; {@code name} identifies the text in messages. */
   public static FaultSchedule parse(String name, String text) {
     return new FaultSchedule(name, TextFile.of(text));
+  }
+
+  /** The run of a schedule that Assay has written, and whose faults need not all take effect. */
+  public static ScriptedRun generated(String text, RunSpec spec) {
+    try {
+      ScriptedRun run = parse("a generated schedule", text).on(spec, Descriptions.nodeGroups(spec));
+      FaultPolicy chosen = run.spec().faultPolicy().optionalIf(true);
+      return new ScriptedRun(run.spec().withFaultPolicy(chosen), run.plan());
+    } catch (UsageException malformed) {
+      throw new IllegalStateException(malformed.getMessage(), malformed);
+    }
   }
 
   private String at(int line, @Nullable String message) {

@@ -207,7 +207,7 @@ public final class Run {
     List<String> claimed =
         EssentialFaults.claimed(spec, test.means(), test.system().server().lease());
     // Other kinds that did not fit are only counted.
-    for (String kind : EssentialFaults.unproven(claimed, used)) {
+    for (String kind : EssentialFaults.unused(claimed, used)) {
       leftOut.replace(kind, late, "claimed, but not tested in this run; raise --time-limit");
     }
     leftOut.replace(

@@ -1,13 +1,13 @@
 package dev.assay.search;
 
 import dev.assay.batch.Shard;
-import dev.assay.search.cover.CoveringTrials;
 import dev.assay.search.crash.Corpus;
 import dev.assay.search.crash.CrashTrials;
 import dev.assay.search.crash.LearningTrials;
 import dev.assay.search.crash.StateTrials;
 import dev.assay.search.finding.Findings;
 import dev.assay.search.protocol.ChainTrials;
+import dev.assay.search.protocol.CoveringTrials;
 import dev.assay.search.protocol.LeaseTrials;
 import dev.assay.search.protocol.MixedTrials;
 import dev.assay.search.protocol.SnapshotTrials;

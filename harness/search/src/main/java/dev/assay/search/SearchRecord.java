@@ -2,12 +2,12 @@ package dev.assay.search;
 
 import dev.assay.batch.Shard;
 import dev.assay.batch.Waivers;
+import dev.assay.batch.cover.Missing;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
-import dev.assay.search.cover.Missing;
 import dev.assay.search.finding.Finding;
 import dev.assay.search.finding.Findings;
 import dev.assay.search.finding.WaiverCheck;
@@ -198,7 +198,7 @@ final class SearchRecord {
             target.scope().unavailable(),
             List.copyOf(sources.values()))
         .with(ending.stopped(), target.namesLeader())
-        .ended(ending.end(), reach.unreached(target), generators.covering.coverage.table());
+        .ended(ending.end(), reach.unreached(target), generators.covering.table());
   }
 
   /** Rewrites the summaries in the search's folder. */
@@ -208,7 +208,7 @@ final class SearchRecord {
         SearchVerdict.leads(
             findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList());
     List<SearchSummary.Point> points = generators.crashes.table();
-    Missing missing = generators.covering.coverage.missing();
+    Missing missing = generators.covering.missing();
     SearchVerdict verdict =
         SearchVerdict.of(leads, points, trials, reached, missing, ending.ranOutOfTime())
             .despite(suspicion)

@@ -1,6 +1,7 @@
 package dev.assay.search;
 
 import dev.assay.batch.CauseGroup;
+import dev.assay.batch.cover.Missing;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.SearchSummary.End;
 import dev.assay.report.suite.SearchSummary.Failure;
@@ -13,7 +14,6 @@ import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SearchSummary.Undone;
 import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
-import dev.assay.search.cover.Missing;
 import dev.assay.search.trial.Purpose;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -84,7 +84,7 @@ record SearchVerdict(Verdict verdict, String reason) {
     String advice = ranOutOfTime ? "; a larger --time-budget may help" : "";
     String gap = gap(trials, passed, points, reached, advice);
     if (gap.isEmpty() && !missing.isEmpty()) {
-      gap = missing.text() + advice;
+      gap = missing.text("trial") + advice;
     }
     return gap.isEmpty()
         ? new SearchVerdict(Verdict.VALID, "No finding" + besides + done)

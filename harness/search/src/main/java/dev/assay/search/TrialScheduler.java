@@ -5,9 +5,9 @@ import dev.assay.report.suite.Status;
 import dev.assay.search.budget.Parallelism;
 import dev.assay.search.budget.TimeBudget;
 import dev.assay.search.budget.TrialDurations;
-import dev.assay.search.cover.CoveringTrials;
 import dev.assay.search.finding.Avoidance;
 import dev.assay.search.finding.Finding;
+import dev.assay.search.protocol.CoveringTrials;
 import dev.assay.search.trial.Feedback;
 import dev.assay.search.trial.Generator;
 import dev.assay.search.trial.Hostings;
@@ -42,8 +42,11 @@ final class TrialScheduler {
   /** The replays that {@link #mayWait} get this part of one lane. */
   private static final double REPLAY_SHARE = 0.5;
 
-  /** Until the situations are covered, they get this part of the time. */
-  private static final double COVER_SHARE = 0.4;
+  /** Until the basic situations are covered, they get this part of the time. */
+  private static final double BASIC_SHARE = 0.4;
+
+  /** The others get this part. Walks and chains combine faults too, and aim them more exactly. */
+  private static final double FURTHER_SHARE = 0.1;
 
   /** A trial that runs alone is charged for this many lanes. */
   private static final int ALONE_LANES = 4;
@@ -68,6 +71,7 @@ final class TrialScheduler {
 
   private int crashSearchTrials;
   private long replayMillis;
+  private long furtherMillis;
 
   private record Running(Job job, long chargedMillis) {}
 
@@ -132,14 +136,21 @@ final class TrialScheduler {
   /** In the second half of a search without findings, nothing delays what its verdict needs. */
   private Optional<Job> covering(TimeBudget budget, List<Job> jobs, Generator.Turn turn) {
     boolean late = budget.isHalfSpent() && generators.findings.count() == 0;
-    long all = spentMillis.values().stream().mapToLong(it -> it).sum();
     boolean yields = late && hostings.combined().triesCrashes() && needsCrashPoint(jobs);
-    boolean due = !yields && spentMillis.getOrDefault(Purpose.COVER, 0L) <= COVER_SHARE * all;
     return (late ? generators.covering.required(turn) : Optional.<Job>empty())
         .map(generators::placed)
         .filter(budget::admits)
         .or(() ->
-            Optional.ofNullable(due ? proposal(Purpose.COVER, turn) : null).filter(budget::admits));
+            Optional.ofNullable(yields ? null : proposal(Purpose.COVER, turn))
+                .filter(this::isDue)
+                .filter(budget::admits));
+  }
+
+  private boolean isDue(Job covering) {
+    long all = spentMillis.values().stream().mapToLong(it -> it).sum();
+    return generators.covering.isFurther(covering)
+        ? furtherMillis <= FURTHER_SHARE * all
+        : spentMillis.getOrDefault(Purpose.COVER, 0L) <= BASIC_SHARE * all;
   }
 
   /**
@@ -247,6 +258,7 @@ final class TrialScheduler {
     Feedback news = generators.ended(outcome);
     shares.add(outcome, news, cost);
     replayMillis += replayCost(job, outcome.millis());
+    furtherMillis += generators.covering.isFurther(job) ? cost : 0;
     avoidance.ended(outcome);
     durations.ended(outcome);
     return news;

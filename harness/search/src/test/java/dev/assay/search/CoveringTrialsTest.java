@@ -6,7 +6,7 @@ import dev.assay.batch.Shard;
 import dev.assay.checker.situation.Situation;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
-import dev.assay.search.cover.CoveringTrials;
+import dev.assay.search.protocol.CoveringTrials;
 import dev.assay.search.trial.Generator;
 import dev.assay.search.trial.Job;
 import dev.assay.search.trial.Omission;
@@ -51,21 +51,18 @@ class CoveringTrialsTest {
   }
 
   private List<String> required() {
-    return trials.coverage.table().stream()
-        .filter(SituationRow::required)
-        .map(SituationRow::id)
-        .toList();
+    return trials.table().stream().filter(SituationRow::required).map(SituationRow::id).toList();
   }
 
   @Test
   void itTriesEachSituationOnceWithTheRequiredOnesFirstAndPairsLast() {
-    assertThat(trials.coverage.missing().situations()).hasSize(9);
+    assertThat(trials.missing().situations()).hasSize(9);
     List<String> aims = aims(run(trials, job -> Searches.valid(job, target)));
     assertThat(aims).doesNotHaveDuplicates();
     assertThat(aims.subList(0, 9)).hasSameElementsAs(required());
     assertThat(Situation.of(aims.getLast()).orElseThrow().beneath()).isNotEmpty();
-    assertThat(trials.coverage.table()).allMatch(row -> row.count() > 0);
-    assertThat(trials.coverage.missing().isEmpty()).isTrue();
+    assertThat(trials.table()).allMatch(row -> row.count() > 0);
+    assertThat(trials.missing().isEmpty()).isTrue();
   }
 
   @Test
@@ -82,10 +79,10 @@ class CoveringTrialsTest {
         .hasSize(5)
         .last()
         .matches(job -> job.situations().size() == 1);
-    assertThat(trials.coverage.missing().situations())
+    assertThat(trials.missing().situations())
         .hasSize(9)
         .allMatch(row -> row.missed().endsWith("no verdict: No write."));
-    assertThat(trials.coverage.missing().workloads()).isEqualTo(target.workloads());
+    assertThat(trials.missing().workloads()).isEqualTo(target.workloads());
   }
 
   @Test
@@ -96,8 +93,8 @@ class CoveringTrialsTest {
           Outcome valid = Searches.valid(job, target);
           return valid.with(valid.feedback().withSituations(Map.of()));
         });
-    assertThat(trials.coverage.missing().text()).contains("9 required situations", "may take");
-    assertThat(trials.coverage.missing().workloads()).isEmpty();
+    assertThat(trials.missing().text("trial")).contains("9 required situations", "may take");
+    assertThat(trials.missing().workloads()).isEmpty();
   }
 
   @Test

@@ -175,7 +175,7 @@ final class GeneratorPropertyTest {
             tunable,
             new NonVoters(),
             new Scope.Clients(_ -> partial == 0 ? 0 : 100_000, List.of(), List.of(), lease),
-            Scope.usual().promises());
+            Scope.usual().traits());
     RunSpec place =
         all.place().withSeed(random.nextInt(1_000_000)).withConcurrency(1 + random.nextInt(40));
     List<String> workloads =

@@ -62,7 +62,7 @@ final class LeaseTrialsTest {
             Map::of,
             plain.nonVoters(),
             clients,
-            Scope.usual().promises()));
+            Scope.usual().traits()));
   }
 
   private static List<Job> jobs(Target target) {

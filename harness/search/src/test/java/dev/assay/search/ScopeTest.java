@@ -113,7 +113,7 @@ final class ScopeTest {
                 Map::of,
                 new NonVoters(),
                 Scope.Clients.PLAIN,
-                Scope.usual().promises()));
+                Scope.usual().traits()));
     assertThat(
             search(claiming, 300, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
@@ -139,7 +139,7 @@ final class ScopeTest {
             Map::of,
             new NonVoters(),
             new Scope.Clients(_ -> 0, List.of(), List.of("deletes")),
-            Scope.usual().promises());
+            Scope.usual().traits());
     Target able =
         new Target(
             usual.place(),

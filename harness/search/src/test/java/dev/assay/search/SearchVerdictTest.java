@@ -2,12 +2,12 @@ package dev.assay.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.batch.cover.Missing;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
-import dev.assay.search.cover.Missing;
 import dev.assay.search.trial.Purpose;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ class SearchVerdictTest {
             trials,
             SearchSummary.Reached.NONE,
             new Missing(
-                List.of(new SituationRow("", "locks", "pause of a node", true, 0, "")),
+                List.of(new SituationRow("", "locks", "pause of a node", true, 0, "", List.of())),
                 List.of("set"),
                 4_200),
             true);

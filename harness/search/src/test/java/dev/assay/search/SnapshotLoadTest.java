@@ -39,7 +39,7 @@ class SnapshotLoadTest {
             Map::of,
             new NonVoters(),
             new Scope.Clients(_ -> largestValue, List.of(), List.of()),
-            Scope.usual().promises());
+            Scope.usual().traits());
     var target =
         new Target(
             usual.place(),

@@ -69,7 +69,7 @@ class TrialSchedulerTest {
     }
     assertThat(order).startsWith(Purpose.COVER, Purpose.WALKS);
     assertThat(order).filteredOn(Purpose.COVER::equals).hasSize(4);
-    assertThat(lane.generators.covering.coverage.missing().situations()).isEmpty();
+    assertThat(lane.generators.covering.missing().situations()).isEmpty();
   }
 
   private static List<Purpose> firstSlowTrials(int count, boolean hitsPoints) {

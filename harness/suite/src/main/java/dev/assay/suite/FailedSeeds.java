@@ -2,6 +2,7 @@ package dev.assay.suite;
 
 import dev.assay.batch.PlannedRun;
 import dev.assay.batch.ResultFiles;
+import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -43,7 +45,8 @@ public record FailedSeeds(List<PlannedRun> runs) {
     try {
       for (JsonNode each : MAPPER.readTree(Files.readString(file)).path(FAILED)) {
         RunDescription run = RunSpecJson.parse(each.toString());
-        runs.add(new PlannedRun(run.spec(), run.faultWords()));
+        runs.add(
+            new PlannedRun(run.spec(), run.faultWords(), run.plan().isEmpty() ? null : run.plan()));
       }
     } catch (JacksonException broken) {
       throw new IllegalArgumentException("not JSON: " + broken.getOriginalMessage(), broken);
@@ -55,8 +58,9 @@ public record FailedSeeds(List<PlannedRun> runs) {
   public void write(Path file, String now, Map<String, String> versions) {
     List<JsonNode> failed = new ArrayList<>();
     for (PlannedRun run : runs) {
+      List<PlannedFault> plan = Objects.requireNonNullElse(run.plan(), List.of());
       RunDescription description =
-          new RunDescription(run.spec(), run.faultWords(), now, versions, List.of(), Map.of());
+          new RunDescription(run.spec(), run.faultWords(), now, versions, plan, Map.of());
       failed.add(MAPPER.readTree(RunSpecJson.toText(description)));
     }
     Map<String, Object> json = new LinkedHashMap<>();

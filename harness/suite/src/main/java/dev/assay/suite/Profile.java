@@ -26,6 +26,6 @@ public enum Profile {
 
   /** The default time for all runs. */
   public Duration budget() {
-    return Duration.ofMinutes(this == QUICK ? 10 : 60);
+    return Duration.ofMinutes(this == QUICK ? 15 : 60);
   }
 }

@@ -1,12 +1,16 @@
 package dev.assay.suite;
 
 import dev.assay.batch.Overtime;
+import dev.assay.batch.PlannedRun;
 import dev.assay.batch.ProgressFile;
 import dev.assay.batch.ResultFiles;
 import dev.assay.batch.Shard;
 import dev.assay.batch.Trials;
 import dev.assay.batch.Waivers;
 import dev.assay.batch.merge.PartFile;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.History;
+import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.TimeRange;
@@ -33,7 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -47,8 +53,10 @@ public final class Suite {
   private final Waivers waivers;
   private final PartFile part;
   private final FailedSeeds failed;
+  private final SuiteSituations situations;
   private final List<SuiteCase> planned;
   private final Path folder;
+  private final AtomicInteger retries = new AtomicInteger();
 
   /** Plans the runs and creates the suite's folder; {@code command} repeats the suite. */
   public Suite(
@@ -56,8 +64,11 @@ public final class Suite {
     this.request = request;
     this.command = command;
     this.waivers = waivers;
-    List<SuiteCase> all =
-        SuiteCase.of(request, UsageException.unlessGiven(() -> SuitePlan.of(request)));
+    List<PlannedRun> random = UsageException.unlessGiven(() -> SuitePlan.of(request));
+    situations = new SuiteSituations(request);
+    List<SuiteCase> all = new ArrayList<>(situations.planned());
+    all.addAll(SuiteCase.of(request, random));
+    all = SuiteCase.inOrder(request, all);
     String plan = all.stream().map(Suite::identity).toList().toString();
     part = new PartFile(out, shard, command, plan, all.size(), "run");
     Path memory = results().resolve(FailedSeeds.FILE);
@@ -70,9 +81,8 @@ public final class Suite {
           unreadable);
     }
     planned =
-        shard == null
-            ? failed.first(request, all)
-            : request.isOpen() ? SuiteCase.neededFirst(shard.dealt(all)) : shard.dealt(all);
+        shard == null ? failed.first(request, all) : SuiteCase.inOrder(request, shard.dealt(all));
+    situations.owe(planned);
     folder = ResultFiles.folder(results(), "suite", watch.began(), request.base().seed());
   }
 
@@ -89,8 +99,9 @@ public final class Suite {
     return folder.resolve("suite.html");
   }
 
+  /** The number of its runs, which grows if situations must be tried again. */
   public int size() {
-    return planned.size();
+    return planned.size() + retries.get();
   }
 
   /** Says which runs come first because they have failed before; else empty. */
@@ -109,7 +120,7 @@ public final class Suite {
     long left = lane * trials.threads();
     int fitting = 0;
     for (SuiteCase each : planned) {
-      long millis = request.sizing().expectedMillis(each.run().spec());
+      long millis = each.expectedMillis(request.sizing());
       if (millis == 0 || millis <= Math.min(left, lane)) {
         fitting++;
         left -= millis;
@@ -136,12 +147,15 @@ public final class Suite {
       throws IOException, InterruptedException {
     List<SuiteRun> ended = new ArrayList<>();
     ProgressFile file = new ProgressFile(folder);
-    Consumer<SuiteRun> keep =
+    Function<SuiteRun, List<SuiteCase>> keep =
         run -> {
           ended.add(run);
+          List<SuiteCase> more = situations.ended(run, this::link);
+          retries.addAndGet(more.size());
           file.show(progress(ended));
           writePart(ended, Part.UNFINISHED);
           progress.accept(run);
+          return more;
         };
     StoppableRuns stoppable = new StoppableRuns(listener, folder);
     SuiteRunner runner = new SuiteRunner(time, request.sizing(), stoppable::stop);
@@ -152,7 +166,7 @@ public final class Suite {
     }
     Path memory = results().resolve(FailedSeeds.FILE);
     failed.after(runs).write(memory, watch.began().toString(), Versions.all());
-    return new SuiteSummary(runs, waivers, runner.wasCancelled());
+    return new SuiteSummary(runs, waivers, runner.wasCancelled(), situations.missing());
   }
 
   /** As in "3 of 21 runs done, 1 invalid, 2 valid". */
@@ -177,7 +191,9 @@ public final class Suite {
       if (checked.healFailed()) {
         unhealed.add(checked);
       }
-      return SuiteRun.of(run, checked, waivers.applyTo(checked));
+      List<Entry> history = History.read(checked.files().history()).entries();
+      return SuiteRun.of(
+          run, checked, waivers.applyTo(checked), SituationRecogniser.count(history));
     } catch (InterruptedRunException interrupted) {
       return SuiteRun.notRun(run, "The run was interrupted.");
     } catch (OutputException full) {
@@ -195,7 +211,9 @@ public final class Suite {
       return;
     }
     List<Case> cases = runs.stream().map(run -> run.asCase(part::link)).toList();
-    part.write(runs.stream().filter(run -> run.checked() != null).count(), cases, exitCode);
+    long done =
+        runs.stream().filter(run -> run.checked() != null && planned.contains(run.test())).count();
+    part.write(done, cases, exitCode);
   }
 
   private static String identity(SuiteCase each) {
@@ -218,6 +236,7 @@ public final class Suite {
             command,
             summary.runs().stream().map(run -> run.asCase(this::link)).toList(),
             summary.kinds(),
+            situations.table(),
             notes,
             Versions.all());
     ResultFiles.writeJson(folder.resolve("suite.json"), json(summary, table));
@@ -248,6 +267,7 @@ public final class Suite {
     json.put("counts", counts);
     json.put("kinds", table.kinds().stream().map(Suite::json).toList());
     json.put("notProven", summary.kindsNotProven());
+    json.put("situations", table.situations());
     json.put("notes", table.notes());
     json.put("expiredWaivers", waivers.expired());
     json.put("unusedWaivers", summary.unusedWaivers());

@@ -1,9 +1,8 @@
 package dev.assay.suite;
 
 import dev.assay.batch.PlannedRun;
-import dev.assay.core.run.RunSpec;
+import dev.assay.batch.cover.CoverRun;
 import dev.assay.core.run.Seed;
-import dev.assay.nemesis.EssentialFaults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A planned run as a test case of its suite.
@@ -22,27 +21,34 @@ import java.util.stream.Stream;
  * @param subject its workload and system, or its name if the user has asked for this very run. The
  *     run may be left out for lack of time if another one has tested the same subject
  * @param failedBefore whether the run was invalid in an earlier suite
- * @param essential its {@link EssentialFaults}, which some run on its system must prove
+ * @param cover null unless it is aimed at situations
  */
 public record SuiteCase(
-    PlannedRun run, String name, String subject, boolean failedBefore, List<String> essential) {
-  /** A case without essential faults. */
+    PlannedRun run, String name, String subject, boolean failedBefore, @Nullable CoverRun cover) {
+  /** A case with random faults. */
   SuiteCase(PlannedRun run, String name, String subject, boolean failedBefore) {
-    this(run, name, subject, failedBefore, List.of());
+    this(run, name, subject, failedBefore, null);
   }
 
-  /** Names the runs of a plan, and puts them into the order in which they should start. */
+  /** Names the runs of a plan. */
   static List<SuiteCase> of(SuiteRequest request, List<PlannedRun> plan) {
     Map<String, Integer> uses = new HashMap<>();
     List<SuiteCase> cases = new ArrayList<>();
     for (PlannedRun run : plan) {
       int use = uses.merge(cell(run), 1, Integer::sum);
       String name = cell(run) + (use == 1 ? "" : " #" + use);
-      RunSpec spec = run.spec();
-      String subject = request.isOpen() ? spec.workload() + " on " + spec.system() : name;
-      cases.add(new SuiteCase(run, name, subject, false, request.essential(spec)));
+      cases.add(new SuiteCase(run, name, subject(request, run, name), false));
     }
-    return request.isOpen() ? neededFirst(broadFirst(cases, request.base().seed())) : cases;
+    return cases;
+  }
+
+  static SuiteCase aimed(SuiteRequest request, CoverRun cover, long seed, String name) {
+    PlannedRun run = cover.planned(seed);
+    return new SuiteCase(run, name, subject(request, run, name), false, cover);
+  }
+
+  private static String subject(SuiteRequest request, PlannedRun run, String name) {
+    return request.isOpen() ? run.spec().workload() + " on " + run.spec().system() : name;
   }
 
   /** A run of an earlier suite. Its seed identifies it for as long as it is repeated. */
@@ -53,7 +59,7 @@ public record SuiteCase(
 
   /** The same case, which must now run because it has failed with this very seed. */
   SuiteCase failed() {
-    return new SuiteCase(run, name, name, true, essential);
+    return new SuiteCase(run, name, name, true, cover);
   }
 
   private static String cell(PlannedRun run) {
@@ -61,38 +67,14 @@ public record SuiteCase(
     return run.spec().workload() + " on " + run.spec().system() + ", " + faults;
   }
 
-  /**
-   * Moves as few cases to the front as cover all subjects and essential faults. A leading run with
-   * stretches stays there, because it is the longest and might not fit later.
-   */
-  static List<SuiteCase> neededFirst(List<SuiteCase> cases) {
-    List<SuiteCase> rest = new ArrayList<>(cases);
-    List<SuiteCase> order = new ArrayList<>();
-    Set<String> covered = new HashSet<>();
-    while (!rest.isEmpty()) {
-      boolean leads = order.isEmpty() && rest.getFirst().hasStretches();
-      SuiteCase next =
-          leads
-              ? rest.getFirst()
-              : Collections.max(rest, Comparator.comparingLong(it -> it.gain(covered)));
-      if (next.gain(covered) == 0) {
-        break;
-      }
-      rest.remove(next);
-      order.add(next);
-      next.needs().forEach(covered::add);
-    }
-    order.addAll(rest);
-    return order;
+  boolean isRequired() {
+    return cover != null && cover.isRequired();
   }
 
-  private Stream<String> needs() {
-    return Stream.concat(
-        Stream.of(subject), essential.stream().map(it -> it + " in " + run.spec().system()));
-  }
-
-  private long gain(Set<String> covered) {
-    return needs().filter(it -> !covered.contains(it)).count();
+  /** The estimate of a {@link SuiteSizing}, and that of the waits for consequences. */
+  long expectedMillis(SuiteSizing sizing) {
+    long usual = sizing.expectedMillis(run.spec());
+    return usual == 0 || cover == null ? usual : usual + cover.waitMillis();
   }
 
   private boolean hasStretches() {
@@ -100,17 +82,32 @@ public record SuiteCase(
   }
 
   /**
-   * Every subject runs once before any runs twice, and the runs with stretches lead. The seed
-   * decides the rest, so that a short budget does not leave out the same runs in every build.
+   * The order in which cases start. The required situations lead, and the runs with stretches
+   * follow, because they are long and might not fit later. In an open plan, every subject then runs
+   * once before any runs twice. A subject's first run has random faults, because such a run is the
+   * shortest, and its second one further situations. The seed decides the rest, so that a short
+   * budget does not leave out the same runs in every build.
    */
-  private static List<SuiteCase> broadFirst(List<SuiteCase> cases, long seed) {
+  static List<SuiteCase> inOrder(SuiteRequest request, List<SuiteCase> cases) {
     List<SuiteCase> order = new ArrayList<>(cases);
-    Collections.shuffle(order, new Seed(seed).fork("order").random());
-    order.sort(Comparator.comparing(each -> !each.hasStretches()));
-    Map<String, Integer> uses = new HashMap<>();
+    if (!request.isOpen()) {
+      order.sort(Comparator.comparing(each -> !each.isRequired()));
+      return order;
+    }
+    Collections.shuffle(order, new Seed(request.base().seed()).fork("order").random());
+    order.sort(Comparator.comparingInt(SuiteCase::rank));
+    SuiteCase leading = order.stream().filter(SuiteCase::hasStretches).findFirst().orElse(null);
+    Set<String> subjects = new HashSet<>();
     Map<SuiteCase, Integer> rounds = new HashMap<>();
-    order.forEach(each -> rounds.put(each, uses.merge(each.subject, 1, Integer::sum)));
+    for (SuiteCase each : order) {
+      boolean first = subjects.add(each.subject) || each.isRequired() || each.equals(leading);
+      rounds.put(each, first ? 0 : each.cover != null ? 1 : 2);
+    }
     order.sort(Comparator.comparing(each -> rounds.getOrDefault(each, 0)));
     return order;
+  }
+
+  private int rank() {
+    return isRequired() ? 0 : hasStretches() ? 1 : cover == null ? 2 : 3;
   }
 }

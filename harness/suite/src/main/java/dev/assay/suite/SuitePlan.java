@@ -70,6 +70,16 @@ public record SuitePlan(SuiteRequest request) {
     return List.copyOf(planned);
   }
 
+  /** The kinds of fault of all cells of a system, sorted. */
+  List<String> kinds(SuiteRequest.Tested system) {
+    return cells().stream()
+        .filter(cell -> cell.system().equals(system))
+        .flatMap(cell -> cell.kinds().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   private List<Cell> cells() {
     Set<Cell> cells = new LinkedHashSet<>();
     for (SuiteRequest.Tested system : request.systems()) {
@@ -155,7 +165,7 @@ public record SuitePlan(SuiteRequest request) {
    * workloads gets all kinds, together with the server's usual faults.
    */
   private List<Cell> ofClients(SuiteRequest.Tested system, List<String> workloads) {
-    List<String> resident = workloads.stream().filter(system::hasResidents).toList();
+    List<String> resident = workloads.stream().filter(system.traits()::hasResidents).toList();
     List<String> locks = resident.stream().filter(Workloads::offersLeases).toList();
     List<String> chosen = locks.isEmpty() ? resident : locks;
     if (chosen.isEmpty()
@@ -185,7 +195,7 @@ public record SuitePlan(SuiteRequest request) {
   /** A group's cell without the faults that the claims rule out; none if it has no others. */
   private static List<Cell> allowed(Cell cell) {
     SuiteRequest.Tested system = cell.system();
-    if (cell.words().contains(CLIENTS_GROUP) && !system.hasResidents(cell.workload())) {
+    if (cell.words().contains(CLIENTS_GROUP) && !system.traits().hasResidents(cell.workload())) {
       return List.of();
     }
     List<String> fair = system.fair(cell.kinds());

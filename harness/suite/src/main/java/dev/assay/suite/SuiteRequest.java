@@ -1,5 +1,8 @@
 package dev.assay.suite;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Backend;
@@ -7,10 +10,8 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
-import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,41 +69,39 @@ public record SuiteRequest(
     return possible(system).stream().filter(kind -> !(builtIn && kind.equals(DATAGRAMS))).toList();
   }
 
-  /** The {@link EssentialFaults} of a planned run. */
-  List<String> essential(RunSpec run) {
-    Tested system =
-        systems.stream().filter(it -> it.name().equals(run.system())).findFirst().orElseThrow();
-    return EssentialFaults.among(
-        run.faults(), EssentialFaults.claimed(run, system.means(), system.lease()));
-  }
-
   private List<String> possible(Tested system) {
     return system.fair(FaultKinds.expand(List.of("all"), base.nodes(), system.means()));
   }
 
   /** A system, its possible faults, and the workloads that it cannot run, with reasons. */
   public record Tested(
-      String name, FaultKinds.Means means, Map<String, String> unserved, LeaseClaims lease) {
+      String name,
+      FaultKinds.Means means,
+      Map<String, String> unserved,
+      @JsonIgnore SystemTraits traits) {
     /** A system without leases. */
     public Tested(String name, FaultKinds.Means means, Map<String, String> unserved) {
-      this(name, means, unserved, LeaseClaims.NONE);
+      this(name, means, unserved, SystemTraits.USUAL);
     }
 
     /** The system and the cluster of a run. */
     public static Tested of(RunSpec base) throws IOException {
       TestSetup setup = TestSetup.of(base);
+      Map<String, String> unserved = setup.unserved();
+      List<String> served =
+          setup.workloads().names().stream().filter(it -> !unserved.containsKey(it)).toList();
       return new Tested(
-          base.system(), setup.means(base), setup.unserved(), setup.system().server().lease());
+          base.system(), setup.means(base), unserved, SystemTraits.of(setup, base, served));
     }
 
-    /** Whether the clients of this workload can be resident, so that faults can hit them. */
-    boolean hasResidents(String workload) {
-      return lease.isClaimed() && (!lease.builtIn() || Workloads.offersLeases(workload));
+    @JsonProperty
+    LeaseClaims lease() {
+      return traits.lease();
     }
 
     /** The kinds among these that the claims allow. */
     List<String> fair(List<String> kinds) {
-      return kinds.stream().filter(kind -> DefaultFaults.isFair(kind, lease)).toList();
+      return kinds.stream().filter(kind -> DefaultFaults.isFair(kind, lease())).toList();
     }
 
     boolean serves(String workload) {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A suite's run and its result, with a one-sentence reason. {@code checked} is null if the run was
  * broken or not run; {@code waivers} is empty unless it is waived. {@code cause} is why it broke.
+ *
+ * @param situations how often its history shows each situation
  */
 public record SuiteRun(
     SuiteCase test,
@@ -31,28 +33,37 @@ public record SuiteRun(
     String reason,
     @Nullable RunResult checked,
     List<Waiver> waivers,
-    @Nullable Throwable cause) {
-  /** {@code covering} is empty unless the run is invalid and waived. */
-  static SuiteRun of(SuiteCase test, RunResult checked, List<Waiver> covering) {
+    @Nullable Throwable cause,
+    Map<String, Long> situations) {
+  /**
+   * {@code covering} is empty unless the run is invalid and waived. An aimed run without a verdict
+   * is left out, since its situations then stay open, and the required ones are tried again.
+   */
+  static SuiteRun of(
+      SuiteCase test, RunResult checked, List<Waiver> covering, Map<String, Long> situations) {
     Judgement judgement = checked.judgement();
     Status status = covering.isEmpty() ? Status.valueOf(judgement.verdict().name()) : Status.WAIVED;
-    return new SuiteRun(test, status, judgement.reason(), checked, covering, null);
+    if (status == Status.UNKNOWN && test.cover() != null) {
+      String why = "No verdict, so its situations do not count. " + judgement.reason();
+      return new SuiteRun(test, Status.LEFT_OUT, why, checked, covering, null, Map.of());
+    }
+    return new SuiteRun(test, status, judgement.reason(), checked, covering, null, situations);
   }
 
   /** A run that was not started, or was stopped before its verdict. */
   static SuiteRun notRun(SuiteCase test, String reason) {
-    return new SuiteRun(test, Status.NOT_RUN, reason, null, List.of(), null);
+    return new SuiteRun(test, Status.NOT_RUN, reason, null, List.of(), null, Map.of());
   }
 
   /** A run that was not started, and that the suite's verdict does not need. */
   static SuiteRun leftOut(SuiteCase test, String reason) {
-    return new SuiteRun(test, Status.LEFT_OUT, reason, null, List.of(), null);
+    return new SuiteRun(test, Status.LEFT_OUT, reason, null, List.of(), null, Map.of());
   }
 
   /** A run that could not finish, which implies nothing about the system. */
   static SuiteRun broken(SuiteCase test, Throwable cause) {
     String reason = ErrorText.message(cause);
-    return new SuiteRun(test, Status.ERROR, reason, null, List.of(), cause);
+    return new SuiteRun(test, Status.ERROR, reason, null, List.of(), cause, Map.of());
   }
 
   /** A status as the terminal and JSON name it, with {@code space} between its words. */
@@ -64,7 +75,7 @@ public record SuiteRun(
   public PlannedRun planned() {
     return checked == null
         ? test.run()
-        : new PlannedRun(checked.spec(), checked.description().faultWords());
+        : new PlannedRun(checked.spec(), checked.description().faultWords(), test.run().plan());
   }
 
   /** Whether it has neither a verdict nor an error. */
@@ -83,11 +94,13 @@ public record SuiteRun(
     return Optional.ofNullable(checked).map(RunResult::judgement);
   }
 
-  /** The command that repeats it. */
+  /** The command that repeats it; empty for a schedule that has left no folder. */
   public String again() {
-    return checked == null
-        ? RepeatCommand.of(test.run().spec(), test.run().faultWords())
-        : checked.faithfulCommand();
+    if (checked != null) {
+      return checked.faithfulCommand();
+    }
+    PlannedRun run = test.run();
+    return run.plan() == null ? RepeatCommand.of(run.spec(), run.faultWords()) : "";
   }
 
   /** The reason, with those of its waivers. */

@@ -6,11 +6,12 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,21 +40,29 @@ final class SuiteRunner {
     this.stopRuns = stopRuns;
   }
 
-  /** Returns a result for each case; {@code progress} receives those that have ended. */
+  /**
+   * Returns a result for each case. {@code ended} receives those that have ended, and returns
+   * further cases, which start next.
+   */
   List<SuiteRun> run(
-      List<SuiteCase> cases, Trials.Trial<SuiteCase, SuiteRun> trial, Consumer<SuiteRun> progress)
+      List<SuiteCase> planned,
+      Trials.Trial<SuiteCase, SuiteRun> trial,
+      Function<SuiteRun, List<SuiteCase>> ended)
       throws IOException, InterruptedException {
-    Deque<SuiteCase> waiting = new ArrayDeque<>(cases);
+    List<SuiteCase> cases = new ArrayList<>(planned);
+    Deque<SuiteCase> waiting = new ArrayDeque<>(planned);
     trials.run(
         () -> start(waiting),
         trial,
         (each, result) -> {
           spentMillis += elapsedMillis() - began.getOrDefault(each, 0L);
-          estimatedMillis += sizing.expectedMillis(each.run().spec());
+          estimatedMillis += each.expectedMillis(sizing);
           // A stop can also look like a cluster that has failed to start.
           if (result.checked() != null || !(stopped || trials.cancelled())) {
             done.put(each, result);
-            progress.accept(result);
+            List<SuiteCase> more = ended.apply(result);
+            cases.addAll(more);
+            more.reversed().forEach(waiting::addFirst);
           }
         },
         this::stopIfLate);
@@ -93,7 +102,8 @@ final class SuiteRunner {
 
   private boolean isTested(String subject) {
     return done.values().stream()
-        .anyMatch(run -> run.test().subject().equals(subject) && run.status() != Status.ERROR);
+        .filter(run -> run.status() != Status.ERROR && run.status() != Status.LEFT_OUT)
+        .anyMatch(run -> run.test().subject().equals(subject));
   }
 
   /** A budget for all cases, with a quarter to spare. */
@@ -125,7 +135,7 @@ final class SuiteRunner {
   /** Corrects the run's estimate by how long the earlier runs really took. */
   private long expectedMillis(SuiteCase each) {
     double pace = estimatedMillis == 0 ? 1 : (double) spentMillis / estimatedMillis;
-    return Math.round(sizing.expectedMillis(each.run().spec()) * pace);
+    return Math.round(each.expectedMillis(sizing) * pace);
   }
 
   private long elapsedMillis() {

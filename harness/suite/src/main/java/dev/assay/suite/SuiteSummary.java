@@ -2,11 +2,11 @@ package dev.assay.suite;
 
 import dev.assay.batch.Waivers;
 import dev.assay.batch.Waivers.Waiver;
+import dev.assay.batch.cover.Missing;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.run.LeftOutFaults;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.nemesis.EssentialFaults;
 import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable.Kind;
 import java.util.ArrayList;
@@ -20,15 +20,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The result of a suite: every planned run, worst first.
  *
  * @param cancelled whether the user has ended the suite
+ * @param missing the required situations that no run has reached
  */
-public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancelled) {
+public record SuiteSummary(
+    List<SuiteRun> runs, Waivers waivers, boolean cancelled, Missing missing) {
 
   private static final String BROKEN =
       "Fix the error that each broken run names; assay doctor checks this machine.";
@@ -41,6 +41,10 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
 
   public SuiteSummary {
     runs = runs.stream().sorted(Comparator.comparing(SuiteRun::status)).toList();
+  }
+
+  SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancelled) {
+    this(runs, waivers, cancelled, Missing.NOTHING);
   }
 
   /** The number of runs of each status, worst first. */
@@ -69,13 +73,16 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
 
   /**
    * The kinds that a run need not prove, each with the reason. A waived bug may stop a cluster
-   * before the faults that the suite has chosen can hit it. Another run must then prove those that
-   * are {@linkplain #essentialNotProven essential}.
+   * before the faults that the suite has chosen can hit it. An aimed run answers for its situations
+   * instead.
    */
   private static Map<String, String> leftOut(SuiteRun run) {
     Map<String, String> kinds = new TreeMap<>();
-    if (run.status() == Status.LEFT_OUT) {
+    if (run.status() == Status.LEFT_OUT && run.checked() == null) {
       run.kinds().forEach(kind -> kinds.put(kind, "no time in the budget"));
+    } else if (run.test().cover() != null) {
+      run.kinds().forEach(kind -> kinds.put(kind, "not proven in a run of situations"));
+      run.judgement().ifPresent(it -> it.kindsProven().forEach(kinds::remove));
     }
     run.judgement()
         .ifPresent(judgement -> {
@@ -108,30 +115,6 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     return kinds().stream().filter(kind -> kind.proven() == 0).map(Kind::word).toList();
   }
 
-  /** The {@link EssentialFaults} that no run has proven, with the system if there are several. */
-  private List<String> essentialNotProven() {
-    Map<String, Set<String>> needed = new TreeMap<>();
-    Map<String, Set<String>> proven = new TreeMap<>();
-    for (SuiteRun run : runs) {
-      String system = run.planned().spec().system();
-      needed.computeIfAbsent(system, _ -> new TreeSet<>()).addAll(run.test().essential());
-      proven
-          .computeIfAbsent(system, _ -> new TreeSet<>())
-          .addAll(run.judgement().map(Judgement::kindsProven).orElse(List.of()));
-    }
-    List<String> missing = new ArrayList<>();
-    needed.forEach((system, families) ->
-        EssentialFaults.unproven(families, proven.getOrDefault(system, Set.of()))
-            .forEach(it -> missing.add(needed.size() == 1 ? it : it + " on " + system)));
-    return missing;
-  }
-
-  private List<String> missing() {
-    return Stream.concat(essentialNotProven().stream(), kindsNotProven().stream())
-        .distinct()
-        .toList();
-  }
-
   /** Live waivers that no run needed. */
   public List<Waiver> unusedWaivers() {
     List<Waiver> unused = new ArrayList<>(waivers.live());
@@ -140,15 +123,16 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
   }
 
   /**
-   * Invalid if an unwaived run is invalid; else unknown if a run is unknown, broken or not done, or
-   * a fault kind was never proven; else valid.
+   * Invalid if an unwaived run is invalid; else unknown if a run is unknown, broken or not done, a
+   * required situation is missing, or a fault kind was never proven; else valid.
    */
   public Verdict verdict() {
     if (counts().containsKey(Status.INVALID)) {
       return Verdict.INVALID;
     }
     boolean good = runs.stream().allMatch(run -> run.status().passes());
-    return good && !runs.isEmpty() && missing().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
+    boolean enough = !runs.isEmpty() && missing.isEmpty() && kindsNotProven().isEmpty();
+    return good && enough ? Verdict.VALID : Verdict.UNKNOWN;
   }
 
   /** Explains the verdict in one sentence, and an unknown one's remedy in further ones. */
@@ -159,7 +143,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     List<String> parts = new ArrayList<>();
     counts().forEach((status, count) -> parts.add(count + " " + SuiteRun.word(status, " ")));
     String runsInAll = runs.size() + (runs.size() == 1 ? " run: " : " runs: ");
-    List<String> missing = missing();
+    List<String> unproven = kindsNotProven();
     String leftOut = leftOut();
     if (cancelled) {
       return "The suite was cancelled. " + runsInAll + String.join(", ", parts) + ".";
@@ -167,10 +151,10 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     return runsInAll
         + String.join(", ", parts)
         + leftOut
-        + (missing.isEmpty()
+        + (unproven.isEmpty()
             ? "; every %s fault kind was proven at least once"
                 .formatted(leftOut.isEmpty() ? "requested" : "other")
-            : "; fault kinds never proven: " + String.join(", ", missing))
+            : "; fault kinds never proven: " + String.join(", ", unproven))
         + faults()
         + (verdict() == Verdict.UNKNOWN ? " " + String.join(" ", remedies()) : "");
   }
@@ -178,13 +162,16 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
   /** What to do about each cause of an unknown verdict. */
   private Set<String> remedies() {
     Set<String> remedies = new LinkedHashSet<>();
+    if (!missing.isEmpty()) {
+      remedies.add(missing.text("run") + ".");
+    }
     for (SuiteRun run : runs) {
       switch (run.status()) {
         case ERROR -> remedies.add(BROKEN);
         case UNKNOWN -> remedies.add(UNKNOWN);
         case NOT_RUN -> remedies.add(run.reason());
         case LEFT_OUT -> {
-          if (!run.test().essential().isEmpty() && !essentialNotProven().isEmpty()) {
+          if (run.test().isRequired() && run.checked() == null && !missing.isEmpty()) {
             remedies.add(run.reason());
           }
         }

@@ -4,7 +4,9 @@ import dev.assay.batch.Circumstances;
 import dev.assay.batch.PlannedRun;
 import dev.assay.batch.RunFindings;
 import dev.assay.batch.Waivers;
+import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -37,6 +39,11 @@ final class Requests {
         name,
         new FaultKinds.Means(actions, Map.of(), true, true),
         Arrays.stream(unserved).collect(Collectors.toMap(workload -> workload, _ -> "it cannot")));
+  }
+
+  static SystemTraits leased(LeaseClaims lease) {
+    return new SystemTraits(
+        List.of(), true, 20_000, false, true, true, List.of(), lease, List.of());
   }
 
   static SuiteRequest process(Profile profile, List<String> workloads, String... faults) {
@@ -100,6 +107,11 @@ final class Requests {
   }
 
   static SuiteRun ended(SuiteCase test, Judgement judgement, Waivers waivers) {
+    return ended(test, judgement, waivers, Map.of());
+  }
+
+  static SuiteRun ended(
+      SuiteCase test, Judgement judgement, Waivers waivers, Map<String, Long> situations) {
     PlannedRun run = test.run();
     RunFiles files = new RunFiles(Path.of("run"));
     var description =
@@ -115,6 +127,7 @@ final class Requests {
     return SuiteRun.of(
         test,
         new RunResult(description, Backends.PROCESS, true, "", files, judgement, 10),
-        covering);
+        covering,
+        situations);
   }
 }

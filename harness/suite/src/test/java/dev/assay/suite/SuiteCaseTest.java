@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.nemesis.FaultFit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ final class SuiteCaseTest {
   }
 
   private static List<SuiteCase> cases(SuiteRequest request) {
-    return SuiteCase.of(request, SuitePlan.of(request));
+    return SuiteCase.inOrder(request, SuiteCase.of(request, SuitePlan.of(request)));
   }
 
   private static List<String> names(SuiteRequest request) {
@@ -58,23 +59,14 @@ final class SuiteCaseTest {
   }
 
   @Test
-  void theFirstRunsCoverTheEssentialFaultsWhateverTheSeed() {
-    for (long seed = 0; seed < 20; seed++) {
-      SuiteRequest open = request(seed, 1);
-      var brief =
-          new SuiteRequest(
-              open.profile(),
-              open.base(),
-              open.systems(),
-              List.of("set"),
-              List.of(),
-              1,
-              FaultFit.NONE);
-      assertThat(cases(brief)).hasSizeGreaterThan(3);
-      assertThat(cases(brief).subList(0, 3).stream().flatMap(it -> it.essential().stream()))
-          .as("seed %d", seed)
-          .contains("kill", "partition", "pause");
-    }
+  void theRequiredSituationsLeadAndFurtherOnesFollowOnceEachWorkloadHasRun() {
+    SuiteRequest request = request(1, 1);
+    List<SuiteCase> all = new ArrayList<>(cases(request));
+    all.addAll(new SuiteSituations(request).planned());
+    List<SuiteCase> order = SuiteCase.inOrder(request, all);
+    assertThat(order.subList(0, 3)).allMatch(SuiteCase::isRequired);
+    assertThat(order.get(3).name()).isEqualTo("register on reference, mixed");
+    assertThat(order.subList(4, 6)).allMatch(it -> it.name().endsWith("further situations"));
   }
 
   @Test

@@ -132,7 +132,7 @@ final class SuitePlanTest {
     actions.addAll(ActionKind.on(FaultKind.Track.CLIENTS));
     actions.addAll(List.of(ActionKind.CLOCK_JUMP, ActionKind.POWER_LOSS));
     var means = new FaultKinds.Means(actions, Map.of(), true, true);
-    var system = new SuiteRequest.Tested("own", means, Map.of(), lease);
+    var system = new SuiteRequest.Tested("own", means, Map.of(), Requests.leased(lease));
     RunSpec base = Requests.base("process", 30_000);
     return SuitePlan.of(
         new SuiteRequest(

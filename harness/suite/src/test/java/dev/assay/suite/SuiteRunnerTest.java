@@ -195,7 +195,12 @@ final class SuiteRunnerTest {
         IntStream.range(0, runs)
             .mapToObj(seed -> Requests.required(Requests.planned("set", seed)))
             .toList();
-    return runner(trials, () -> {}).run(cases, trial, told::add);
+    return runner(trials, () -> {}).run(cases, trial, this::tell);
+  }
+
+  private List<SuiteCase> tell(SuiteRun run) {
+    told.add(run);
+    return List.of();
   }
 
   private static SuiteRunner runner(Trials trials, Runnable stop) {
@@ -218,7 +223,7 @@ final class SuiteRunnerTest {
   @Test
   void aRunWhoseSubjectWasTestedIsLeftOutWithItsFaultsAndTheSuiteStaysValid() throws Exception {
     var cases = List.of(about("a", 1), about("a", 2, "delay"));
-    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, told::add);
+    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, this::tell);
     SuiteSummary summary = new SuiteSummary(runs, Waivers.NONE, false);
     assertThat(summary.verdict()).isEqualTo(Verdict.VALID);
     assertThat(summary.reason())
@@ -230,22 +235,22 @@ final class SuiteRunnerTest {
   }
 
   @Test
-  void aSuiteIsUnknownUnlessSomeRunProvesEachEssentialFault() throws Exception {
-    var run = Requests.planned("set", 2, "partition-ring");
-    var cases = List.of(about("a", 1), new SuiteCase(run, "b", "a", false, List.of("partition")));
-    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, told::add);
-    SuiteSummary summary = new SuiteSummary(runs, Waivers.NONE, false);
-    assertThat(summary.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(summary.reason()).contains("never proven: partition", "use --time-budget 1m");
-    SuiteRun other = Requests.ended(about("a", 1), Requests.valid("partition-one"), Waivers.NONE);
-    assertThat(new SuiteSummary(List.of(other, runs.getLast()), Waivers.NONE, false).verdict())
-        .isEqualTo(Verdict.VALID);
+  void theCasesThatAResultAsksForStartNext() throws Exception {
+    SuiteCase first = about("a", 1);
+    List<SuiteRun> runs =
+        runner(budget(600), () -> {})
+            .run(
+                List.of(first, about("a", 2)),
+                this::slowly,
+                run -> run.test().equals(first) ? List.of(about("a", 3)) : tell(run));
+    assertThat(runs).hasSize(3);
+    assertThat(told).extracting(run -> run.test().name()).containsExactly("case 3", "case 2");
   }
 
   @Test
   void aSubjectThatNoRunHasTestedMakesTheSuiteUnknown() throws Exception {
     var cases = List.of(about("a", 1), about("b", 2), about("b", 3));
-    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, told::add);
+    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, this::tell);
     assertThat(runs)
         .extracting(SuiteRun::status)
         .containsExactly(Status.VALID, Status.NOT_RUN, Status.NOT_RUN);
@@ -266,7 +271,7 @@ final class SuiteRunnerTest {
           assertThat(stopped.await(1, TimeUnit.MINUTES)).isTrue();
           return SuiteRun.notRun(test, "The run was interrupted.");
         };
-    List<SuiteRun> runs = runner.run(List.of(about("a", 1), about("a", 2)), trial, told::add);
+    List<SuiteRun> runs = runner.run(List.of(about("a", 1), about("a", 2)), trial, this::tell);
     assertThat(runs).extracting(SuiteRun::status).containsExactly(Status.VALID, Status.NOT_RUN);
     assertThat(runs.getLast().reason()).startsWith("Stopped at the end of the budget of 600s; use");
     assertThat(runner.wasCancelled()).isFalse();
@@ -281,7 +286,7 @@ final class SuiteRunnerTest {
           boolean _ = new CountDownLatch(1).await(1, TimeUnit.MINUTES);
           return valid(test);
         };
-    assertThat(runner.run(List.of(about("a", 1)), trial, told::add))
+    assertThat(runner.run(List.of(about("a", 1)), trial, this::tell))
         .extracting(SuiteRun::status)
         .containsExactly(Status.NOT_RUN);
     assertThat(runner.wasCancelled()).isFalse();
@@ -315,7 +320,7 @@ final class SuiteRunnerTest {
         };
     assertThat(
             runner.run(
-                List.of(Requests.required(first), Requests.required(brief)), trial, told::add))
+                List.of(Requests.required(first), Requests.required(brief)), trial, this::tell))
         .extracting(SuiteRun::status)
         .containsExactly(Status.NOT_RUN, Status.VALID);
   }

@@ -26,6 +26,7 @@ final class Aftermath {
   /** The key that was written right before all nodes stopped; null if any key will do. */
   private final @Nullable String key;
 
+  private final boolean removed;
   private final Set<String> silent;
   private boolean served;
   private boolean observed;
@@ -35,6 +36,7 @@ final class Aftermath {
     this.sinceNanos = sinceNanos;
     this.situations = situations;
     this.nodes = witnesses.nodes;
+    this.removed = episode.strike.removes();
     this.silent = new HashSet<>(nodes);
     this.key = witnesses.key;
     this.locks =
@@ -75,6 +77,11 @@ final class Aftermath {
   /** Whether a write has succeeded again, and each of the nodes has answered a client. */
   boolean isServed() {
     return served && silent.isEmpty();
+  }
+
+  /** Whether a node that it had removed has yet to answer a client. */
+  boolean awaitsNode() {
+    return removed && !silent.isEmpty();
   }
 
   boolean isObserved() {

@@ -9,8 +9,10 @@ import dev.assay.checker.lease.LockStates.Hold;
 import dev.assay.checker.situation.Situation.Place;
 import dev.assay.checker.situation.Situation.Who;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -25,6 +27,7 @@ final class Cast {
   /** Each client's latest invocation or completion. */
   private final SortedMap<Integer, Entry> latest = new TreeMap<>();
 
+  private final Set<String> former = new HashSet<>();
   private List<String> voters;
   private String leader = "";
 
@@ -45,7 +48,11 @@ final class Cast {
         latest.put(client(entry), entry);
       }
     } else if (entry.f().equals(Events.LEADER)) {
-      leader = String.valueOf(Events.fields(entry).get("node"));
+      String next = String.valueOf(Events.fields(entry).get("node"));
+      if (!next.equals(leader)) {
+        former.add(leader);
+      }
+      leader = next;
     } else if (entry.f().equals(Events.VOTERS)) {
       voters = Events.texts(Events.fields(entry), "nodes");
     } else if (entry.f().equals(Events.RUN) && Events.fields(entry).containsKey(Events.VOTERS)) {
@@ -64,6 +71,11 @@ final class Cast {
   /** The latest node that was seen to lead; empty if the nodes report none. */
   String leader() {
     return leader;
+  }
+
+  /** Whether the leader has led before its predecessor did. */
+  boolean leaderHasReturned() {
+    return former.contains(leader);
   }
 
   List<String> voters() {

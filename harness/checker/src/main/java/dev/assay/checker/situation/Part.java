@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 public record Part(int client, Who who, String node, Place place, LockStates.@Nullable Hold hold) {
   public static final int NO_CLIENT = -1;
 
+  /** Whether it was a holder, whose hold has ended since. */
+  public boolean hasLetGo() {
+    return hold != null && hold.end() != LockStates.End.OPEN;
+  }
+
   boolean isAt(Place wanted) {
     return wanted == Place.ANY || wanted == place;
   }

@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * @param place the role of the client's node, or of the node that was hit
  * @param fault see {@link #faultOf}
- * @param beneath a lasting fault that had begun earlier; else empty
+ * @param beneath a lasting fault that had begun earlier, {@link #RECOVERY} or {@link #RETURN}; else
+ *     empty
  */
 public record Situation(
     WorkloadJob job,
@@ -22,6 +23,12 @@ public record Situation(
     String fault,
     Length length,
     String beneath) {
+  /** A node that an earlier fault had removed was back, but had not yet answered a client. */
+  public static final String RECOVERY = "recovery";
+
+  /** The fault hit a leader that had led before, and had had a successor since. */
+  public static final String RETURN = "return";
+
   /** The state of a client when the fault began. */
   public enum Who {
     /** Any state. For a fault of nodes, no client need use them. */
@@ -144,7 +151,16 @@ public record Situation(
    * A phrase for readers, such as {@code client-cut of a holder on the leader, beyond its lease}.
    */
   public String text() {
-    return fault + " of " + victim() + duration() + (beneath.isEmpty() ? "" : ", under " + beneath);
+    return fault + " of " + victim() + duration() + circumstance();
+  }
+
+  private String circumstance() {
+    return switch (beneath) {
+      case "" -> "";
+      case RECOVERY -> ", while a node recovers";
+      case RETURN -> ", once a former leader leads again";
+      default -> ", under " + beneath;
+    };
   }
 
   private String victim() {

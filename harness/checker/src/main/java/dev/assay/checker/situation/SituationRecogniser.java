@@ -51,7 +51,8 @@ public final class SituationRecogniser {
   /** Whether the clients have observed anything yet. Some workloads read only at their end. */
   private boolean observes;
 
-  private record Begun(Strike.Onset onset, @Nullable String key) {}
+  private record Begun(
+      Strike.Onset onset, @Nullable String key, boolean inRecovery, boolean leaderHasReturned) {}
 
   private record Active(Episode episode, Aftermath.Witnesses witnesses) {}
 
@@ -129,7 +130,11 @@ public final class SituationRecogniser {
   private Begun begun(Entry invocation) {
     long age = lastWrite == null ? Long.MAX_VALUE : invocation.time() - lastWrite.time();
     var onset = new Strike.Onset(invocation, cast.clients(), cast.nodes(), cast.leader(), age);
-    return new Begun(onset, lastWrite == null ? null : lastWrite.key());
+    return new Begun(
+        onset,
+        lastWrite == null ? null : lastWrite.key(),
+        !run.holders() && recovering.stream().anyMatch(Aftermath::awaitsNode),
+        cast.leaderHasReturned());
   }
 
   private Active proven(Begun begun, Entry proof) {
@@ -140,12 +145,22 @@ public final class SituationRecogniser {
             .filter(node -> run.pinned() && strike.nodes().contains(node))
             .distinct()
             .toList();
-    List<String> beneath =
-        episodes().map(it -> it.strike).filter(it -> !it.removes()).map(Strike::fault).toList();
     boolean ofData = run.job() == WorkloadJob.REGISTERS || run.job() == WorkloadJob.DURABILITY;
     return new Active(
-        new Episode(run, strike, proof.time(), beneath, !used.isEmpty()),
+        new Episode(run, strike, proof.time(), beneath(begun, strike), !used.isEmpty()),
         new Aftermath.Witnesses(used, ofData && strike.hitsAll() ? begun.key : null));
+  }
+
+  private List<String> beneath(Begun begun, Strike strike) {
+    List<String> all = new ArrayList<>();
+    episodes().map(it -> it.strike).filter(it -> !it.removes()).forEach(it -> all.add(it.fault()));
+    if (begun.inRecovery) {
+      all.add(Situation.RECOVERY);
+    }
+    if (begun.leaderHasReturned && strike.nodes().contains(begun.onset.leader())) {
+      all.add(Situation.RETURN);
+    }
+    return all;
   }
 
   private void ofClient(Entry entry) {
@@ -236,13 +251,18 @@ public final class SituationRecogniser {
   public boolean hasRecovered() {
     return lastWrite != null
         && recovering.isEmpty()
-        && (!observes || unobserved.stream().allMatch(Aftermath::isObserved));
+        && (!awaitsObservation() || unobserved.stream().allMatch(Aftermath::isObserved));
   }
 
   /** Stops {@link #hasRecovered} from waiting for the faults so far, which then do not count. */
   public void giveUpRecovery() {
     recovering.clear();
-    unobserved.removeIf(each -> observes && !each.isObserved());
+    unobserved.removeIf(each -> awaitsObservation() && !each.isObserved());
+  }
+
+  /** No later write hides what a set or a queue has lost, so its rare reads can come any time. */
+  private boolean awaitsObservation() {
+    return observes && run.job() != WorkloadJob.DURABILITY;
   }
 
   /**

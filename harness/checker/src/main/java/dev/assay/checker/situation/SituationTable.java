@@ -1,5 +1,7 @@
 package dev.assay.checker.situation;
 
+import static dev.assay.checker.situation.Situation.RECOVERY;
+import static dev.assay.checker.situation.Situation.RETURN;
 import static dev.assay.history.fault.FaultKind.CLIENT_CUT;
 import static dev.assay.history.fault.FaultKind.CLIENT_DELAY;
 import static dev.assay.history.fault.FaultKind.CLIENT_KILL;
@@ -97,7 +99,16 @@ public final class SituationTable {
   }
 
   /** A situation, with the kind of fault that brings it about. */
-  public record Row(Situation situation, Tier tier, String kind) {}
+  public record Row(Situation situation, Tier tier, String kind) {
+    /** The kind of fault that comes first in a pair; else empty. */
+    public String firstKind() {
+      return switch (situation.beneath()) {
+        case RECOVERY -> KILL.word();
+        case RETURN -> PARTITION.word();
+        default -> situation.beneath();
+      };
+    }
+  }
 
   private SituationTable(Subject subject) {
     this.subject = subject;
@@ -265,15 +276,26 @@ public final class SituationTable {
             .filter(row -> row.tier == Tier.REQUIRED && row.situation.job() == job)
             .filter(row -> row.situation.length() == Length.LONG)
             .toList();
-    for (FaultKind lasting : LASTING) {
-      for (Row row : singles) {
-        if (subject.kinds.contains(lasting.word())
-            && (!lasting.hitsClient() || row.situation.who() == Who.HOLDER)) {
-          Situation pair = row.situation.above(lasting.word());
-          rows.put(pair, new Row(pair, Tier.PAIR, row.kind));
-        }
+    Stream<String> lasting = LASTING.stream().map(FaultKind::word);
+    for (String beneath : Stream.concat(Stream.of(RECOVERY, RETURN), lasting).toList()) {
+      for (Row single : singles) {
+        Situation pair = single.situation.above(beneath);
+        // A recovery is too short to wait for a client, so the kind must find the leader itself.
+        (beneath.equals(RECOVERY) ? ofLeader(pair.fault()).findFirst() : Optional.of(single.kind))
+            .map(kind -> new Row(pair, Tier.PAIR, kind))
+            .filter(row -> subject.kinds.contains(row.firstKind()) && isPossible(pair))
+            .ifPresent(row -> rows.put(pair, row));
       }
     }
+  }
+
+  private boolean isPossible(Situation pair) {
+    boolean deposes = subject.ranked && subject.failsOver && !pair.hitsClient();
+    return switch (pair.beneath()) {
+      case RECOVERY -> deposes && subject.pinned && pair.who() == Who.CLIENT;
+      case RETURN -> deposes;
+      default -> !FaultKind.named(pair.beneath()).hitsClient() || pair.who() == Who.HOLDER;
+    };
   }
 
   private void add(
@@ -287,7 +309,7 @@ public final class SituationTable {
     String fault = situation.fault();
     List<String> same =
         subject.kinds.stream().filter(it -> Situation.faultOf(it).equals(fault)).toList();
-    Stream<String> ofLeader = same.stream().filter(it -> FaultKind.named(it).hitsLeader());
+    Stream<String> ofLeader = ofLeader(fault);
     Stream<String> own =
         same.stream()
             .filter(
@@ -305,6 +327,11 @@ public final class SituationTable {
                           : it.equals(FaultKind.KILL_ALL.word()) && subject.nodes > 1);
         };
     return usable.findFirst();
+  }
+
+  private Stream<String> ofLeader(String fault) {
+    return subject.kinds.stream()
+        .filter(it -> Situation.faultOf(it).equals(fault) && FaultKind.named(it).hitsLeader());
   }
 
   /** Whether a fault of this kind has done all its work when it is proven. */

@@ -80,7 +80,8 @@ final class SituationRecogniserTest {
 
   @Test
   void aSetIsObservedByItsFinalReadAndIdsByTheEndOfTheRun() {
-    Story set = Story.of("set", "add").ok(0, "add", "s").inject("kill", "n1").heal();
+    Story set =
+        Story.of("set", "add").ok(1, "read", "s").ok(0, "add", "s").inject("kill", "n1").heal();
     assertThat(set.ok(0, "add", "s").live().hasRecovered()).isTrue();
     assertThat(set.situations()).isEmpty();
     assertThat(set.ok(0, "read", "s").situations()).hasSize(1);
@@ -147,6 +148,16 @@ final class SituationRecogniserTest {
     assertThat(story.situations())
         .contains("locks/waiter/leader/own/kill/long", "locks/holder/follower/leader/kill/long")
         .noneMatch(it -> it.startsWith("locks/holder/follower/own"));
+  }
+
+  @Test
+  void aHolderThatWasFoundHasLetGoOnceItSendsItsRelease() {
+    Story story = Story.ofLocks().ok(1, "acquire", "l");
+    SituationRecogniser live = story.live();
+    Part holder = live.find(Who.HOLDER, Place.ANY, story.entries.getLast()).orElseThrow();
+    assertThat(holder.hasLetGo()).isFalse();
+    live.accept(story.ask(1, "release", "l").entries.getLast());
+    assertThat(holder.hasLetGo()).isTrue();
   }
 
   @Test

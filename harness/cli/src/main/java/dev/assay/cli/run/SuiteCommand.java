@@ -127,7 +127,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     Trials trials = new Trials(atOnce, budget());
     Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     suite.shortage(new Overtime(trials, startup)).ifPresent(System.err::println);
-    SuiteProgress progress = new SuiteProgress(dataLimit, suite.size(), trials);
+    SuiteProgress progress = new SuiteProgress(dataLimit, suite::size, trials);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       SuiteSummary summary = run(suite, new Overtime(trials, startup), pruning, progress);
       summary.unusedWaivers().forEach(waiver -> notes.add(unused(waiver)));

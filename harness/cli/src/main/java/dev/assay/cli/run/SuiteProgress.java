@@ -7,6 +7,7 @@ import dev.assay.output.TerminalListener;
 import dev.assay.suite.SuiteRun;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntSupplier;
 
 /**
  * Prints one line for each run of a suite that has ended. On a terminal, a last line shows how far
@@ -16,16 +17,16 @@ final class SuiteProgress extends TerminalListener {
   private static final int MOST_NOTICES = 1_000;
 
   private final Set<String> seen = new HashSet<>();
-  private final int planned;
+  private final IntSupplier size;
   private final Trials trials;
   private int done;
 
   /** When the suite ends if it keeps its pace so far. */
   private long endMillis = Long.MAX_VALUE;
 
-  SuiteProgress(DataLimit dataLimit, int planned, Trials trials) {
+  SuiteProgress(DataLimit dataLimit, IntSupplier size, Trials trials) {
     super(dataLimit);
-    this.planned = planned;
+    this.size = size;
     this.trials = trials;
   }
 
@@ -38,6 +39,7 @@ final class SuiteProgress extends TerminalListener {
 
   synchronized void ended(SuiteRun run) {
     done++;
+    int planned = size.getAsInt();
     endMillis = trials.elapsedNanos() / 1_000_000 * planned / done;
     String number = "run %d of %d".formatted(done, planned);
     String left = done == planned ? "" : "  (" + left() + ")";
@@ -66,6 +68,7 @@ final class SuiteProgress extends TerminalListener {
   @Override
   public synchronized void status(String line) {
     if (Screen.ERR.terminal()) {
+      int planned = size.getAsInt();
       String own = trials.threads() == 1 ? ": " + line.strip() : "";
       super.status(
           line.isEmpty()

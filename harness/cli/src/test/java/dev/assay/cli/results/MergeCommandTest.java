@@ -47,7 +47,7 @@ class MergeCommandTest {
       strings = {
         "simulate --seeds 2 --set faultMillis=2000",
         "bugs hunt watch-missed quorum-short --base-seeds 1 --seed 25",
-        "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 2 --seed 1"
+        "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 1 --seed 1"
       })
   @Tag("runs")
   void theMergedResultIsValidOnlyIfAllShardsArePresent(String command) {

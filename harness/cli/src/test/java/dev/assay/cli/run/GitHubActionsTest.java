@@ -82,6 +82,7 @@ final class GitHubActionsTest {
         List.of(rows),
         List.of(),
         List.of(),
+        List.of(),
         Map.of());
   }
 }

@@ -6,6 +6,7 @@ import dev.assay.checker.situation.Part;
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.Situation.Who;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Condition.Spelling;
 import dev.assay.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,16 +51,22 @@ public record Amid(Who who, Situation.Place on) implements Condition {
   @Override
   public void await(Scene scene, Runnable met) {
     // The nodes are asked first, because an election may have just ended.
-    scene.center(on != Situation.Place.ANY, _ -> awaitClient(scene, met));
+    ClusterView view = scene.view();
+    scene.center(
+        on != Situation.Place.ANY,
+        _ -> awaitClient(scene, met, view.driver().now() + mostNanos(view.clients().leaseNanos())));
   }
 
-  private void awaitClient(Scene scene, Runnable met) {
+  private void awaitClient(Scene scene, Runnable met, long deadline) {
     ClusterView view = scene.view();
     List<Part> found = new ArrayList<>();
     Runnable aim =
         () -> {
           if (found.isEmpty()) {
             scene.miss("no client had the role " + text());
+          } else if (found.getFirst().hasLetGo()) {
+            // A hold can end at the instant of its grant.
+            awaitClient(scene, met, deadline);
           } else {
             scene.aimAt(found.getFirst());
             met.run();
@@ -67,7 +74,7 @@ public record Amid(Who who, Situation.Place on) implements Condition {
         };
     scene.awaitEntry(
         entry -> found.addAll(view.situations().find(who, on, entry).stream().toList()),
-        mostNanos(view.clients().leaseNanos()),
+        Math.max(0, deadline - view.driver().now()),
         () -> view.driver().post(aim));
   }
 
@@ -76,7 +83,8 @@ public record Amid(Who who, Situation.Place on) implements Condition {
     return Math.max(LEAST_WAIT_NANOS, MOST_WAIT_LEASES * leaseNanos);
   }
 
-  private String text() {
+  /** As a schedule has it. */
+  public String text() {
     return who.word() + (on == Situation.Place.ANY ? "" : "@" + on.word());
   }
 

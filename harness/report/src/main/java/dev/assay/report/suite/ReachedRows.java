@@ -157,7 +157,8 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
   }
 
   private Stream<Row> situations() {
-    return reached.jobs().entrySet().stream().map(it -> situations(it.getKey(), it.getValue()));
+    return SituationRow.byJob(reached.situations()).entrySet().stream()
+        .map(it -> situations(it.getKey(), it.getValue()));
   }
 
   private Row situations(String job, List<SituationRow> all) {

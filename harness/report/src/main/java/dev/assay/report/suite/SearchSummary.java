@@ -7,13 +7,11 @@ import dev.assay.history.fault.ActionNames;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.report.text.Wording;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -354,12 +352,6 @@ public record SearchSummary(
     public static final String CRASH_POINTS = "crash points";
 
     /** The situations of each job. */
-    Map<String, List<SituationRow>> jobs() {
-      return situations.stream()
-          .collect(
-              Collectors.groupingBy(SituationRow::job, LinkedHashMap::new, Collectors.toList()));
-    }
-
     public boolean trustsServer() {
       return unavailableKinds.containsValue(TRUSTED);
     }

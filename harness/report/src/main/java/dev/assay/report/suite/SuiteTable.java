@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param command the command that repeats the suite
  * @param rows the runs, worst first
  * @param kinds the requested kinds of fault
+ * @param situations those that the suite could reach
  * @param notes further remarks, a sentence each, such as expired waivers
  */
 public record SuiteTable(
@@ -30,11 +31,13 @@ public record SuiteTable(
     String command,
     List<Case> rows,
     List<Kind> kinds,
+    List<SituationRow> situations,
     List<String> notes,
     Map<String, String> versions) {
   public SuiteTable {
     rows = List.copyOf(rows);
     kinds = List.copyOf(kinds);
+    situations = List.copyOf(situations);
     notes = List.copyOf(notes);
     versions = new TreeMap<>(versions);
   }

@@ -187,6 +187,7 @@ final class SuitePageTest {
         "./assay suite --seed 1",
         List.of(rows),
         List.of(new Kind("kill", 1, 1), new Kind("pause", 1, 0)),
+        List.of(),
         List.of("A waiver expired."),
         Map.of("assay", "test"));
   }

@@ -1,5 +1,6 @@
 package dev.assay.search.trial;
 
+import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
@@ -29,16 +30,7 @@ public record Scope(
     Abilities.Tunable tunable,
     NonVoters nonVoters,
     Clients clients,
-    Promises promises) {
-  /**
-   * What decides which situations must be tested.
-   *
-   * @param faults see {@link dev.assay.nemesis.EssentialFaults#claimed}
-   * @param failover whether a majority is claimed to serve without the others
-   */
-  public record Promises(
-      List<String> faults, boolean failover, long recoveryMillis, boolean followsLeader) {}
-
+    SystemTraits traits) {
   /**
    * What the clients can do.
    *
@@ -82,14 +74,14 @@ public record Scope(
         Map::of,
         new NonVoters(),
         Clients.PLAIN,
-        new Promises(List.of(), true, 20_000, false));
+        SystemTraits.USUAL);
   }
 
   public static Scope of(
       SystemDefinition system,
       Map<String, String> unavailable,
       Clients clients,
-      List<String> claimed) {
+      SystemTraits traits) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
     NonVoters nonVoters = new NonVoters();
     nonVoters.add(system.server().nonVoters());
@@ -103,11 +95,7 @@ public record Scope(
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
         clients,
-        new Promises(
-            claimed,
-            system.claims().failoverMillis() > 0,
-            system.claims().recoveryMillis(),
-            system.clients().followsLeader()));
+        traits);
   }
 
   Scope withMoreNodes(boolean more) {
@@ -121,7 +109,7 @@ public record Scope(
         tunable,
         nonVoters,
         clients,
-        promises);
+        traits);
   }
 
   public Scope withoutChains() {
@@ -135,7 +123,7 @@ public record Scope(
         tunable,
         nonVoters,
         clients,
-        promises);
+        traits);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
@@ -150,6 +138,6 @@ public record Scope(
         tunable,
         others,
         clients,
-        promises);
+        traits);
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.search.trial;
 
+import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.run.RunSpec;
@@ -16,7 +17,6 @@ import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.history.fault.FaultKind;
-import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.Walks;
 import dev.assay.plugin.description.Description;
 import dev.assay.workloads.BuiltInWorkload;
@@ -97,21 +97,21 @@ public record Target(
     for (String workload : workloads) {
       setup.requireReady(place.withWorkload(workload));
     }
-    LeaseClaims lease = system.server().lease();
+    SystemTraits traits = SystemTraits.of(setup, place, workloads);
+    LeaseClaims lease = traits.lease();
     AllowedFaults allowed = AllowedFaults.of(faults, place.nodes(), setup.means(place), lease);
     return new Target(
         place,
         List.copyOf(workloads),
         allowed.kinds(),
-        system.server().probe().reportsLeader(),
+        traits.namesLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
         setup.workloads(),
         Scope.of(
             system,
             allowed.unavailable(),
-            new Scope.Clients(
-                system.clients()::largestValue, unselected, setup.extras(place, workloads), lease),
-            EssentialFaults.claimed(place, setup.means(place), lease)));
+            new Scope.Clients(system.clients()::largestValue, unselected, traits.extras(), lease),
+            traits));
   }
 
   /**

@@ -117,18 +117,23 @@ public record Trial(
 
   /** This trial with the cluster, the clients and the faults of a run that was shrunk from it. */
   public Trial shrunkTo(RunSpec run, List<PlannedFault> faults) {
-    Trial small = first(0).with(TrialSetup.of(run));
+    return first(0).with(TrialSetup.of(run)).following(faults, run.timeLimitMillis());
+  }
+
+  /** A trial without steps gets those of a schedule. */
+  public Trial following(List<PlannedFault> faults, long millis) {
+    Trial trial = this;
     for (Step step : Plan.of(faults).steps()) {
       for (Condition each : step.conditions()) {
-        long spacing = small.steps().isEmpty() ? 0 : PlanCodec.STEP_NANOS;
+        long spacing = trial.steps().isEmpty() ? 0 : PlanCodec.STEP_NANOS;
         if (each instanceof Times.After(long nanos) && nanos > spacing) {
-          small = small.work((nanos - spacing) / MILLI);
+          trial = trial.work((nanos - spacing) / MILLI);
         }
       }
-      small = small.plus(untimed(step));
+      trial = trial.plus(untimed(step));
     }
-    long rest = run.timeLimitMillis() - small.millis();
-    return rest > 0 ? small.work(rest) : small;
+    long rest = millis - trial.millis();
+    return rest > 0 ? trial.work(rest) : trial;
   }
 
   /** Without the conditions that a plan derives from the times and roles of a schedule. */

@@ -1,13 +1,10 @@
 package dev.assay.search.trial;
 
 import dev.assay.core.plan.PlanCodec;
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Variety;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
-import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Descriptions;
 import java.util.Objects;
 
 /** A trial as it runs on a target: its cluster, its clients and its schedule file. */
@@ -75,15 +72,6 @@ public record TrialSchedule(Target target, Trial trial) {
   /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
   public ScriptedRun run(long seed) {
     RunSpec spec = sized().withWorkload(trial.workload()).withRate((double) rate()).withSeed(seed);
-    try {
-      ScriptedRun run =
-          FaultSchedule.parse("a generated schedule", text())
-              .on(spec, Descriptions.nodeGroups(spec));
-      FaultPolicy chosen = run.spec().faultPolicy().optionalIf(true);
-      return new ScriptedRun(run.spec().withFaultPolicy(chosen), run.plan());
-    } catch (UsageException malformed) {
-      // The user has not written it.
-      throw new IllegalStateException(malformed.getMessage(), malformed);
-    }
+    return FaultSchedule.generated(text(), spec);
   }
 }

@@ -1,4 +1,4 @@
-package dev.assay.search.cover;
+package dev.assay.batch.cover;
 
 import dev.assay.checker.verdict.Words;
 import dev.assay.report.suite.SituationRow;
@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The required situations and the workloads that a search has not tested.
+ * The required situations and the workloads that a suite or a search has not tested.
  *
  * @param millis about how long one lane needs for them; 0 if that is not known
  */
@@ -20,8 +20,8 @@ public record Missing(List<SituationRow> situations, List<String> workloads, lon
     return situations.isEmpty() && workloads.isEmpty();
   }
 
-  /** A sentence without its full stop. */
-  public String text() {
+  /** A sentence without its full stop; {@code unit} is "run" or "trial". */
+  public String text(String unit) {
     List<String> parts = new ArrayList<>();
     if (!situations.isEmpty()) {
       List<String> named =
@@ -35,7 +35,7 @@ public record Missing(List<SituationRow> situations, List<String> workloads, lon
     }
     workloads.forEach(it -> parts.add("the workload " + it));
     String time = millis == 0 ? "" : ", which may take " + Wording.lasting(wholeSeconds());
-    return "No trial with a verdict tested "
+    return "No %s with a verdict tested ".formatted(unit)
         + Words.list(parts)
         + time
         + " (--faults and --workload select what must be tested)";

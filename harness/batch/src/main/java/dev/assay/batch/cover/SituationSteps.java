@@ -1,0 +1,201 @@
+package dev.assay.batch.cover;
+
+import dev.assay.checker.situation.Situation;
+import dev.assay.checker.situation.Situation.Length;
+import dev.assay.checker.situation.Situation.Place;
+import dev.assay.checker.situation.Situation.Reach;
+import dev.assay.checker.situation.Situation.Who;
+import dev.assay.checker.situation.SituationTable;
+import dev.assay.checker.situation.SituationTable.Row;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Amid;
+import dev.assay.core.plan.ClientRole;
+import dev.assay.core.plan.Consequence;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Serving;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/** Writes the steps that bring situations about, and end when their consequences have been seen. */
+final class SituationSteps {
+  /** Shorter than an election of any server that we know. */
+  private static final long BRIEF_MILLIS = 40;
+
+  /** The length of a fault that has no consequence to wait for. */
+  private static final long USUAL_MILLIS = 1_000;
+
+  /** The time in which a node without a disk must have copied the others' data. */
+  private static final long REFILL_MILLIS = 3_000;
+
+  /** Far beyond any lease, and so seen by whatever compares it with the wall clock. */
+  private static final long JUMP_MILLIS = 3_600_000;
+
+  /** The clients work for this long before the first step, and after the last. */
+  private static final long LEAD_MILLIS = 200;
+
+  private static final long MILLI = 1_000_000;
+  private static final long STEP_MILLIS = PlanCodec.STEP_NANOS / MILLI;
+
+  private final CoverScope scope;
+  private final String workload;
+  private final RandomGenerator random;
+  private final List<Row> rows = new ArrayList<>();
+  private final SortedMap<Integer, PlannedFault> healed = new TreeMap<>();
+  private long clockMillis = LEAD_MILLIS;
+  private int begun;
+  private int deposals;
+
+  SituationSteps(CoverScope scope, String workload, RandomGenerator random) {
+    this.scope = scope;
+    this.workload = workload;
+    this.random = random;
+  }
+
+  /** Returns the run of all situations so far. */
+  CoverRun add(Row row) {
+    rows.add(row);
+    switch (row.situation().beneath()) {
+      case "" -> single(row);
+      case Situation.RECOVERY -> {
+        single(deposal(row), Serving.REJOIN);
+        single(row, Consequence.RECOVER, Amid.NAME);
+      }
+      case Situation.RETURN -> {
+        // Among the first leader and these successors, some node leads twice.
+        for (; deposals < scope.place().nodes(); deposals++) {
+          single(deposal(row));
+        }
+        single(row);
+      }
+      default -> {
+        PlannedFault lasting = beneath(FaultKind.named(row.firstKind()));
+        single(row);
+        heal(lasting);
+      }
+    }
+    return new CoverRun(
+        scope,
+        workload,
+        List.copyOf(rows),
+        List.copyOf(healed.values()),
+        clockMillis + LEAD_MILLIS);
+  }
+
+  /** The first fault of a pair removes the leader until it has a successor. */
+  private static Row deposal(Row pair) {
+    String kind = pair.firstKind();
+    return new Row(
+        new Situation(
+            pair.situation().job(), Who.CLIENT, Place.LEADER, Reach.OWN, kind, Length.LONG, ""),
+        pair.tier(),
+        kind);
+  }
+
+  private PlannedFault beneath(FaultKind kind) {
+    PlannedFault fault =
+        inject(kind.word(), figures(kind, false)).with(Consequence.RECOVER, patienceMillis());
+    Place place = scope.traits().namesLeader() ? Place.LEADER : Place.ANY;
+    return kind.hitsClient()
+        ? fault.with(PlanCodec.ROLES, List.of(ClientRole.ALL.word()))
+        : fault.with(Amid.NAME, new Amid(Who.CLIENT, place).text());
+  }
+
+  /** {@code skipped} names the waits that the fault does without. */
+  private void single(Row row, String... skipped) {
+    Situation situation = row.situation();
+    FaultKind kind = FaultKind.named(row.kind());
+    boolean outlasts = situation.length() == Length.LONG;
+    Map<String, Object> parameters = figures(kind, outlasts && situation.isOfLease());
+    parameters.put(Consequence.RECOVER, patienceMillis());
+    parameters.put(Amid.NAME, new Amid(situation.who(), situation.place()).text());
+    List<String> roles = roles(row, kind);
+    if (!roles.isEmpty()) {
+      parameters.put(PlanCodec.ROLES, roles);
+    }
+    if (outlasts) {
+      parameters.put(Consequence.OUTLAST, patienceMillis());
+    }
+    // A restart that may have lost data is complete before the next fault comes.
+    boolean restarts =
+        kind.has(FaultKind.Trait.RESTARTS) && QualifiedName.isUnqualified(row.kind());
+    if (restarts) {
+      parameters.put(Serving.REJOIN, scope.place().nodeNames());
+    }
+    parameters.keySet().removeAll(List.of(skipped));
+    PlannedFault fault = inject(row.kind(), parameters);
+    clockMillis += leastMillis(situation, kind);
+    heal(fault);
+    clockMillis += restarts && !scope.keepsData() ? REFILL_MILLIS : 0;
+  }
+
+  private PlannedFault inject(String kind, Map<String, Object> parameters) {
+    var fault = new PlannedFault(++begun, kind, clockMillis * MILLI, 0, parameters);
+    clockMillis += STEP_MILLIS;
+    return fault;
+  }
+
+  private void heal(PlannedFault fault) {
+    long nanos = clockMillis * MILLI - fault.atNanos();
+    healed.put(
+        fault.id(),
+        new PlannedFault(fault.id(), fault.kind(), fault.atNanos(), nanos, fault.parameters()));
+    clockMillis += STEP_MILLIS;
+  }
+
+  /** Empty for the node that the step's condition finds. */
+  private List<String> roles(Row row, FaultKind kind) {
+    String group = QualifiedName.parse(row.kind()).group();
+    if (kind.hitsClient()) {
+      return List.of(ClientRole.CLIENT.word());
+    }
+    if (!group.isEmpty()) {
+      return List.of(new QualifiedName(group, "n1").toString());
+    }
+    boolean blackout = row.situation().reach() == Reach.ALL && kind == FaultKind.POWER_LOSS;
+    return blackout ? scope.place().nodeNames() : List.of();
+  }
+
+  private long leastMillis(Situation situation, FaultKind kind) {
+    if (SituationTable.isInstant(kind)) {
+      return BRIEF_MILLIS;
+    }
+    return switch (situation.length()) {
+      case SHORT -> situation.isOfLease() ? lease() * 3 / 5 : BRIEF_MILLIS;
+      case LONG -> situation.isOfLease() ? lease() : BRIEF_MILLIS;
+      case ANY -> situation.reach() == Reach.ALL ? BRIEF_MILLIS : USUAL_MILLIS;
+    };
+  }
+
+  /** A delay that is meant to outlast the lease does so for each reply or sync. */
+  private Map<String, Object> figures(FaultKind kind, boolean beyondLease) {
+    Map<String, Object> figures = new TreeMap<>(FaultSchedule.figures(kind, random));
+    switch (kind) {
+      case CLIENT_DELAY -> figures.put("delayMillis", beyondLease ? lease() * 5 / 4 : lease() / 4);
+      case DISK_SLOW ->
+          figures.compute("syncMillis", (_, drawn) -> beyondLease ? 2 * lease() : drawn);
+      case CLOCK_JUMP, CLIENT_CLOCK_JUMP ->
+          figures.put("offsetMillis", random.nextBoolean() ? JUMP_MILLIS : -JUMP_MILLIS);
+      case POWER_LOSS -> figures.put(FaultAction.SUDDEN, true);
+      default -> {}
+    }
+    return figures;
+  }
+
+  private long lease() {
+    return scope.traits().lease().nanos() / MILLI;
+  }
+
+  /** Outlasts the checkers' deadlines, so that a missing consequence becomes a violation. */
+  private long patienceMillis() {
+    long notice = scope.traits().lease().noticeNanos() / MILLI;
+    return scope.traits().recoveryMillis() + 5 * lease() + notice;
+  }
+}
