@@ -14,7 +14,6 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.ScheduleParser.Line;
-import dev.assay.engine.system.Descriptions;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.QualifiedName;
 import dev.assay.workloads.BuiltInWorkload;
@@ -75,9 +74,9 @@ public final class FaultSchedule {
   }
 
   /** The run of a schedule that Assay has written, and whose faults need not all take effect. */
-  public static ScriptedRun generated(String text, RunSpec spec) {
+  public static ScriptedRun generated(String text, RunSpec spec, NodeGroups groups) {
     try {
-      ScriptedRun run = parse("a generated schedule", text).on(spec, Descriptions.nodeGroups(spec));
+      ScriptedRun run = parse("a generated schedule", text).on(spec, groups);
       FaultPolicy chosen = run.spec().faultPolicy().optionalIf(true);
       return new ScriptedRun(run.spec().withFaultPolicy(chosen), run.plan());
     } catch (UsageException malformed) {

@@ -9,6 +9,7 @@ import dev.assay.core.run.Variety;
 import dev.assay.engine.FaultLine;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.system.Descriptions;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,7 @@ public record CoverRun(
             .withClients(clients(), (double) rate(), millis)
             .withVariety(variety())
             .withSeed(seed);
-    ScriptedRun run = FaultSchedule.generated(schedule(), spec);
+    ScriptedRun run = FaultSchedule.generated(schedule(), spec, Descriptions.nodeGroups(spec));
     return new PlannedRun(run.spec(), run.faultWords(), run.plan());
   }
 

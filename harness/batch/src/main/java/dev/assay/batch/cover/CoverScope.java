@@ -1,5 +1,6 @@
 package dev.assay.batch.cover;
 
+import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.SituationTable;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
@@ -28,7 +29,7 @@ public record CoverScope(
                     WorkloadJob.of(it), traits.hasResidents(it), traits.hasHolders(it)))
             .toList();
     long voters = place.nodeNames().stream().filter(it -> !traits.nonVoters().contains(it)).count();
-    return SituationTable.of(
+    var subject =
         new SituationTable.Subject(
             uses,
             kinds,
@@ -37,7 +38,11 @@ public record CoverScope(
             traits.namesLeader() && place.nodes() > 1,
             !traits.followsLeader(),
             traits.failover() && voters >= LEAST_VOTERS_FOR_FAILOVER,
-            kinds.contains(FaultKind.POWER_LOSS.word()) && traits.blackouts() && keepsData()));
+            kinds.contains(FaultKind.POWER_LOSS.word()) && traits.blackouts() && keepsData());
+    // A node without a disk must have copied the others' data before the next one is removed.
+    return SituationTable.of(subject).stream()
+        .filter(row -> keepsData() || !row.situation().beneath().equals(Situation.RECOVERY))
+        .toList();
   }
 
   /** A required situation needs the plainest workload, since others may check weaker guarantees. */

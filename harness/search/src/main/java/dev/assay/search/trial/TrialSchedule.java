@@ -5,6 +5,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Variety;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.system.Descriptions;
 import java.util.Objects;
 
 /** A trial as it runs on a target: its cluster, its clients and its schedule file. */
@@ -72,6 +73,6 @@ public record TrialSchedule(Target target, Trial trial) {
   /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
   public ScriptedRun run(long seed) {
     RunSpec spec = sized().withWorkload(trial.workload()).withRate((double) rate()).withSeed(seed);
-    return FaultSchedule.generated(text(), spec);
+    return FaultSchedule.generated(text(), spec, Descriptions.nodeGroups(spec));
   }
 }
