@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?><testsuite name="assay suite: quick profile, reference, cluster sim" tests="4" failures="0" errors="0" skipped="0" time="6.475" timestamp="2027-01-10T00:01:15.732026536Z"><properties><property name="verdict" value="valid"/><property name="reason" value="4 runs: 4 valid; every requested fault kind was proven at least once (in all, 9 of 9 faults proven)."/><property name="repeat" value="./assay suite --cluster sim --time-limit 3s --workload set,register --faults partition --seeds 1 --parallel 1 --seed 2"/><property name="seed" value="2"/><property name="faults.notProven" value=""/><property name="version.assay" value="1.2.0"/><property name="version.assay-commit" value="836ccec87800"/><property name="version.java" value="25.0.3"/><property name="version.os" value="Linux 7.3.0-fc-v892"/></properties><testcase classname="assay.reference.register" name="registers on reference, required situations" time="1.418"><system-out>report: ../register-partition-reference/20270110T000116Z-1891033093/report.html
+repeat: ./assay run --replay results/sample/register-partition-reference/20270110T000116Z-1891033093
+seed: 1891033093
+faults: partition</system-out></testcase><testcase classname="assay.reference.set" name="durability on reference, required situations" time="1.161"><system-out>report: ../set-partition-reference/20270110T000118Z-2054118162/report.html
+repeat: ./assay run --replay results/sample/set-partition-reference/20270110T000118Z-2054118162
+seed: 2054118162
+faults: partition</system-out></testcase><testcase classname="assay.reference.set" name="set on reference, partition" time="1.084"><system-out>report: ../set-partition-reference/20270110T000119Z-939162492/report.html
+repeat: ./assay run --cluster sim --workload set --faults partition --concurrency 8 --rate 100.0 --time-limit 3s --set faultMillis=2368 --set latencyMicros=2000 --set memoryBytes=524288 --set replyBytes=65536 --set segmentBytes=40000 --set snapshotAfterBytes=50000 --set snapshotEvery=100000 --set syncMicros=42076 --set timersFirst=false --seed 939162492
+seed: 939162492
+faults: partition</system-out></testcase><testcase classname="assay.reference.register" name="register on reference, partition" time="0.646"><system-out>report: ../register-partition-reference/20270110T000121Z-110166714/report.html
+repeat: ./assay run --cluster sim --workload register --faults partition --concurrency 8 --rate 100.0 --time-limit 3s --set faultMillis=2368 --set latencyMicros=200 --set memoryBytes=4194304 --set replyBytes=65536 --set segmentBytes=4000 --set snapshotAfterBytes=50000 --set snapshotEvery=200 --set timersFirst=false --seed 110166714
+seed: 110166714
+faults: partition</system-out></testcase></testsuite>
