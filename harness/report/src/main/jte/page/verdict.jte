@@ -19,6 +19,7 @@
     @if(!section.heldNames().isEmpty())
       <p class="promise">Held: ${String.join(", ", section.heldNames())}.</p>
     @endif
+    @for(String line : input.untested())<p class="worth">${line}</p>@endfor
     !{var outage = input.outageWarning();}
     @if(outage.isPresent())<p class="worth">${outage.get()}</p>@endif
   @endif

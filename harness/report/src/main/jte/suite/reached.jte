@@ -3,7 +3,7 @@
   <table class="reached stacked">
     @template.parts.headings("What", "Result", "How to reach the rest, and notes")
     <tbody>
-      @for(var row : rows.withWorkloads())
+      @for(var row : rows.all())
         <tr>
           <th scope="row">
             @if(row.extent() == ReachedRows.Extent.ALL)

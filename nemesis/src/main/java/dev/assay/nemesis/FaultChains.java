@@ -21,6 +21,7 @@ import static dev.assay.core.plan.Role.F2;
 import static dev.assay.core.plan.Role.LEADER;
 
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.Traffic;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.history.fault.FaultKind;
@@ -196,8 +197,10 @@ final class FaultChains extends Moves {
   /** Datagrams of earlier terms arrive, some for the second time, around a later election. */
   private void oldDatagrams() {
     steps.await(USUAL_MIX);
-    List<Integer> old = steps.weaken(FaultKind.DATAGRAMS, all, Map.of());
-    if (random.nextBoolean()) {
+    boolean copies = random.nextBoolean();
+    List<Integer> old =
+        steps.weaken(FaultKind.DATAGRAMS, all, copies ? Map.of(Traffic.COPIES, true) : Map.of());
+    if (copies) {
       // They are the first requests that the new leader gets, so none of them looks outdated.
       steps.await(writes(15), IDLE_CLIENTS);
       List<Integer> absent = steps.remove(prefer(Way.CUT), LEADER);

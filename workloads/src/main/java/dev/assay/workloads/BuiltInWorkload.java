@@ -6,13 +6,13 @@ import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
-import dev.assay.core.runner.HoldsLeases;
 import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.steer.HoldsLeases;
 import dev.assay.core.system.Clients;
 import dev.assay.history.fault.FaultKind;
 import java.util.Collections;
@@ -274,6 +274,13 @@ public abstract class BuiltInWorkload
   Generator leases(Seed seed, LeaseGenerator.Use use, int clients, int locks, int permits) {
     return LeaseGenerator.of(
         seed, new LeaseGenerator.Setting(use, clients, locks, permits, pace()));
+  }
+
+  /** The number of independent locks or elections that this many clients use; at least one. */
+  public int locks(int clients) {
+    return descriptor.clientsPerLock() == 0
+        ? 1
+        : Math.max(1, clients / descriptor.clientsPerLock());
   }
 
   /** Throws {@link IllegalArgumentException} unless it {@link #holdsLeases}. */

@@ -49,10 +49,10 @@ public final class ElectionWorkload extends BuiltInWorkload {
   static final String ITEM = "item";
   static final String WAITS = "another candidate is first";
   static final String GONE = "the candidate is gone";
-  private static final int CLIENTS_PER_ELECTION = 4;
 
   public ElectionWorkload() {
     var draft = new WorkloadDescriptor.Draft("election", CAMPAIGN, LEAD, ALIVE, RESIGN);
+    draft.clientsPerLock = 4;
     draft.description =
         "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
             + " epoch (term)";
@@ -79,7 +79,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    int elections = Math.max(1, concurrency / CLIENTS_PER_ELECTION);
+    int elections = locks(concurrency);
     return holdsLeases()
         ? leases(seed, LeaseGenerator.Use.ELECTION, concurrency, elections, 1)
         : new ElectionGenerator(new Dice(seed), elections, 0, Map.of(), ClientPauses.NONE);

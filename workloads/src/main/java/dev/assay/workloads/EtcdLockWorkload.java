@@ -33,6 +33,7 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
     var draft =
         new WorkloadDescriptor.Draft(
             "etcd-lock", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
+    draft.clientsPerLock = CLIENTS_PER_LOCK;
     draft.description =
         "Like lock-fenced, but clients wait for the locks of etcd's own lock service";
     draft.specialApi = "etcd's lock service";
@@ -50,7 +51,7 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
+    int locks = locks(concurrency);
     return holdsLeases()
         ? leases(seed, LeaseGenerator.Use.LOCK, concurrency, locks, 1)
         : generator(seed, locks, 0);

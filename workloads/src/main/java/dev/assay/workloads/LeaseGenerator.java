@@ -7,16 +7,22 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
+import dev.assay.core.generator.Generators;
 import dev.assay.core.plan.Amid;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.history.fault.FaultFields;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.NemesisEntry;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,6 +57,8 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   static final String PATIENCE = "patienceMillis";
 
   private static final long MILLI = 1_000_000;
+
+  private static final long HURRIED_POLL_NANOS = 20 * MILLI;
 
   /** Faults do not prolong a hold beyond this many leases. */
   private static final int MOST_LEASES = 8;
@@ -155,6 +163,15 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
     Life in(Phase next, long due, long until) {
       return new Life(next, due, until, claim);
+    }
+
+    /** A holder lets go, unless it has yet to notice a loss, and an idle client asks at once. */
+    Life hurried(long now) {
+      return switch (phase) {
+        case HOLDING -> now < claim.stayNanos ? this : in(phase, now, now);
+        case IDLE, STANDING -> due(Math.min(dueNanos, now + HURRIED_POLL_NANOS));
+        case RELEASING, LEAVING, DONE -> this;
+      };
     }
 
     Life staying(long nanos) {
@@ -308,7 +325,6 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   @Override
   public Generator update(Context context, Entry entry) {
     long now = context.nowNanos();
-    RandomGenerator random = dice.random();
     if (entry.actor() instanceof Actor.Client(int process, _)) {
       int slot = process % context.slots();
       return entry.type() == EntryType.INVOKE ? with(lives, run) : completed(slot, entry, now);
@@ -322,16 +338,49 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
       hurried.replaceAll((_, life) -> life.due(now));
       return with(hurried, run.progressing(now, unfilled(setting.allLocks(), lives)));
     }
-    long lasts = Events.fields(entry).get("durationMillis") instanceof Long ms ? ms * MILLI : 0;
+    if (entry.f().equals(Generators.TURNOVER) && entry.value() instanceof Long round) {
+      Set<Integer> lock = Set.of((int) (round % setting.locks));
+      return with(changed(lock, life -> life.hurried(now)), run);
+    }
+    return disturbed(entry, now);
+  }
+
+  /** The lives, of which those at these locks have changed. */
+  private Map<Integer, Life> changed(Set<Integer> locks, UnaryOperator<Life> change) {
+    Map<Integer, Life> all = new TreeMap<>(lives);
+    all.replaceAll(
+        (slot, life) -> locks.contains(setting.lockOf(slot)) ? change.apply(life) : life);
+    return all;
+  }
+
+  /** Takes an entry of the nemesis. */
+  private Generator disturbed(Entry entry, long now) {
+    Map<?, ?> fields = Events.fields(entry);
+    long lasts = fields.get("durationMillis") instanceof Long millis ? millis * MILLI : 0;
     boolean begins = NemesisEntry.of(entry) == NemesisEntry.INJECTING;
     long heal = begins ? now + lasts : now;
-    Map<Integer, Life> all = new TreeMap<>(lives);
-    if (Amid.needsHolder(entry)) {
-      all.replaceAll((_, life) -> staying(life, begins, now));
-    } else if (begins) {
-      all.replaceAll((_, life) -> outlasting(life, heal, random));
+    Set<Integer> locks = locksHit(entry);
+    RandomGenerator random = dice.random();
+    UnaryOperator<Life> change =
+        Amid.needsHolder(entry)
+            ? life -> staying(life, begins, now)
+            : life -> begins ? outlasting(life, heal, random) : life;
+    Set<Integer> disturbed = new TreeSet<>(run.disturbed);
+    disturbed.addAll(locks);
+    return with(changed(locks, change), run.calmFrom(Math.max(run.calmNanos, heal), disturbed));
+  }
+
+  /** A fault that is aimed at one client leaves the other locks free for further situations. */
+  private Set<Integer> locksHit(Entry entry) {
+    List<Integer> clients = FaultFields.clients(Events.fields(entry));
+    if (!clients.isEmpty() && Events.fields(entry).containsKey(Amid.NAME)) {
+      return clients.stream().map(setting::lockOf).collect(Collectors.toUnmodifiableSet());
     }
-    return with(all, run.calmFrom(Math.max(run.calmNanos, heal), setting.allLocks()));
+    // The invocation has named them.
+    boolean answer = entry.type() != EntryType.INVOKE;
+    return answer && FaultKind.of(entry.f()).filter(FaultKind::hitsClient).isPresent()
+        ? Set.of()
+        : setting.allLocks();
   }
 
   /** Those of some locks that have fewer holders than permits. */

@@ -49,7 +49,6 @@ public class LockWorkload extends BuiltInWorkload {
   static final String TOKEN = "token";
   static final String ITEM = "item";
   static final String HELD = "held";
-  private static final int CLIENTS_PER_LOCK = 3;
 
   private final boolean fenced;
 
@@ -68,6 +67,7 @@ public class LockWorkload extends BuiltInWorkload {
 
   private LockWorkload(WorkloadDescriptor.Draft draft, boolean fenced) {
     draft.calls = Calls.LOCKS;
+    draft.clientsPerLock = 3;
     draft.extras = List.of(LEASES);
     draft.afterCrash = (seed, _, first) -> new LockGenerator(new Dice(seed), 1, first, Map.of());
     super(draft);
@@ -99,7 +99,7 @@ public class LockWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
+    int locks = locks(concurrency);
     return holdsLeases()
         ? leases(seed, LeaseGenerator.Use.LOCK, concurrency, locks, 1)
         : new LockGenerator(new Dice(seed), locks, 0, Map.of());

@@ -17,13 +17,10 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
 
   private SharedLockWorkload(WorkloadDescriptor.Draft draft) {
     draft.calls = Calls.SHARED_LOCKS;
+    draft.clientsPerLock = CLIENTS_PER_LOCK;
     draft.extras = List.of(LEASES);
     draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
     super(draft);
-  }
-
-  private static int locks(int concurrency) {
-    return Math.max(1, concurrency / CLIENTS_PER_LOCK);
   }
 
   /** The workload {@code semaphore}. Each has permits for half of its clients. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param independentKeys whether different ensembles of a ring may own its znodes
  * @param relaxed whether it checks a weaker guarantee on another workload's operations
  * @param features the parts that a run may {@linkplain BuiltInWorkload#without do without}
+ * @param clientsPerLock how many clients compete for each lock or election; 0 if it has none
  */
 record WorkloadDescriptor(
     String name,
@@ -42,6 +43,7 @@ record WorkloadDescriptor(
     List<String> extras,
     List<String> features,
     int priority,
+    int clientsPerLock,
     List<FaultKind> suiteFaults) {
   /** The properties with their defaults, which a constructor sets before it calls {@code super}. */
   static final class Draft {
@@ -62,6 +64,7 @@ record WorkloadDescriptor(
     List<String> extras = List.of();
     List<String> features = List.of();
     int priority;
+    int clientsPerLock;
     List<FaultKind> suiteFaults = List.of();
 
     Draft(String name, String... operations) {
@@ -88,6 +91,7 @@ record WorkloadDescriptor(
           extras,
           features,
           priority,
+          clientsPerLock,
           suiteFaults);
     }
   }

@@ -2,9 +2,13 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.history.History;
+import dev.assay.checker.situation.RunSample;
+import dev.assay.checker.situation.Situation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cli.MatrixService.Result;
 import dev.assay.engine.RunResult;
+import dev.assay.history.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,13 +159,18 @@ final class MatrixMistakesIT {
     }
   }
 
-  /** The output only counts the kinds that merely did not fit. */
-  private static boolean namesAsUntested(Result run, String fault) {
-    return run.json("verdict.json")
-        .at("/faults/unavailable")
-        .valueStream()
-        .filter(it -> it.path("fault").asString().equals(fault))
-        .anyMatch(it -> !it.path("why").asString().startsWith(RunResult.NO_TIME));
+  /** The output only counts the kinds that merely did not fit. A holder's faults always fit. */
+  private static boolean namesAsUntested(Result run, String fault) throws IOException {
+    if (fault.isEmpty() || FaultKind.named(fault).hitsClient()) {
+      return false;
+    }
+    RunSample sample = RunSample.of(History.read(run.run().resolve("history.jsonl")).entries());
+    return sample.missed().stream().anyMatch(it -> it.fault().equals(Situation.faultOf(fault)))
+        || run.json("verdict.json")
+            .at("/faults/unavailable")
+            .valueStream()
+            .filter(it -> it.path("fault").asString().equals(fault))
+            .anyMatch(it -> !it.path("why").asString().startsWith(RunResult.NO_TIME));
   }
 
   private static void suite(Mistake mistake) throws Exception {

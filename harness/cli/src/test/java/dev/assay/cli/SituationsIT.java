@@ -3,14 +3,15 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.batch.cover.CoverPlanner;
-import dev.assay.batch.cover.CoverRun;
-import dev.assay.batch.cover.CoverScope;
-import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.cli.MatrixService.Result;
+import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.cover.CoverScope;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,8 @@ final class SituationsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {Situation.RECOVERY, Situation.RETURN})
+  @ValueSource(
+      strings = {Situation.RECOVERY, Situation.RETURN, Situation.LAG, Situation.SUCCESSION})
   void theStepsOfAPairBringItAbout(String beneath, @TempDir Path folder) throws Exception {
     List<String> kinds =
         List.of("kill", "kill-leader", "partition", "partition-leader", "pause", "pause-leader");
@@ -109,6 +111,36 @@ final class SituationsIT {
     assertThat(run.exitCode()).as(run.text()).isZero();
     List<Entry> history = History.read(run.run().resolve("history.jsonl")).entries();
     assertThat(pairs.aims()).hasSize(3).isSubsetOf(SituationRecogniser.count(history).keySet());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lock, none, 0", "lock, deposed-holder, 1", "election, deposed-holder, 1"})
+  void aDefaultRunOfHoldersReachesTheRequiredSituations(String job, String mistake, int exitCode)
+      throws Exception {
+    Result run = service.run("--workload %s --set mistake=%s".formatted(job, mistake), "");
+    assertThat(run.exitCode()).as(run.text()).isEqualTo(exitCode);
+    RunSample sample = RunSample.of(History.read(run.run().resolve("history.jsonl")).entries());
+    assertThat(sample.missed()).isEmpty();
+  }
+
+  /** Without a quorum, the leader that is cut off and its successor both grant the lock. */
+  @ParameterizedTest
+  @CsvSource({"none, 0", "no-quorum, 1"})
+  void stretchesTestTheConsensusBeneathALease(String mistake, int exitCode, @TempDir Path folder)
+      throws Exception {
+    String stretch =
+        """
+        millis=6000
+        partition-leader 100 20 stretch=1 roles=leader await=writes:2 until=writes:2+leader+writes:4
+        """;
+    Path schedule = Files.writeString(folder.resolve("stretch"), stretch);
+    Result run =
+        service.run(
+            "--workload lock --schedule %s --set mistake=%s".formatted(schedule, mistake), "");
+    assertThat(run.exitCode()).as(run.text()).isEqualTo(exitCode);
+    assertThat(run.guarantees())
+        .as("the claims on leases apply")
+        .anyMatch(it -> it.path("name").asString().equals("lock-granted"));
   }
 
   private static boolean is(JsonNode trial, String status) {

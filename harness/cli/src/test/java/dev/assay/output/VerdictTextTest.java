@@ -6,6 +6,8 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
+import dev.assay.checker.situation.Situation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
@@ -16,6 +18,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.report.text.Untested;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +71,45 @@ final class VerdictTextTest {
             Optional.empty(),
             List.of());
     assertThat(text(judgement)).contains("  watch-resumable valid ", "  survives        valid ");
+  }
+
+  @Test
+  void whatAValidRunHasNotTestedFollowsTheVerdict() {
+    var judgement =
+        new Judgement(
+            Verdict.VALID,
+            "Fine.",
+            List.of(Guarantee.notTested("progress", "no fault.", Map.of())),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
+    var missed = Situation.of("registers/client/leader/own/kill/any").stream().toList();
+    var run =
+        new RunResult(
+            new RunDescription(
+                RunSpec.of("reference"), List.of(), "", Map.of(), List.of(), Map.of()),
+            Backends.PROCESS,
+            true,
+            "",
+            new RunFiles(Path.of("run")),
+            judgement,
+            1,
+            Optional.empty(),
+            new RunSample(Map.of(), missed));
+    assertThat(text(run))
+        .startsWith(
+            """
+
+            valid: Fine.
+              not tested: progress
+              not reached, but required in a suite: kill of the leader
+            """);
+    assertThat(run.json())
+        .containsEntry(
+            "untested", new Untested(List.of("progress"), List.of("kill of the leader")));
   }
 
   @Test
@@ -161,7 +203,8 @@ final class VerdictTextTest {
                 Optional.empty(),
                 List.of()),
             1,
-            Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")));
+            Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")),
+            RunSample.NONE);
     assertThat(text(run))
         .contains(
             "pace: 2 stretches of faults and 1 election in 1.5 s",

@@ -66,6 +66,7 @@ final class ParameterUses {
           Map.entry(FaultAction.DURING_JOIN, new Use(FLAG, MEMBERSHIP)),
           Map.entry(Traffic.HOLD, new Use(FLAG, FaultKind::cutsPeers)),
           Map.entry(Traffic.OVERTAKE, new Use(FLAG, FaultKind::cutsPeers)),
+          Map.entry(Traffic.COPIES, new Use(FLAG, FaultKind.DATAGRAMS)),
           Map.entry(Parameters.FLAP_MILLIS, new Use("[1-9]\\d{1,4}", FaultKind::cutsPeers)),
           Map.entry(
               FaultAction.WAIT_MILLIS,

@@ -8,6 +8,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.LeftOutFaults;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.reaper.RunRecord;
@@ -19,7 +20,6 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.StretchDecision.Origin;
-import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
@@ -76,7 +76,16 @@ public final class Run {
       var pace = StretchPace.of(history);
       boolean seeded = drawn && !omitsNamedKind(test, judgement);
       RunResult checked =
-          new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis(), pace);
+          new RunResult(
+              run,
+              hosting,
+              seeded,
+              test.rerun(),
+              files,
+              judgement,
+              watch.millis(),
+              pace,
+              RunSample.of(history));
       if (reports) {
         checked.write(history);
       }
@@ -210,10 +219,6 @@ public final class Run {
     for (String kind : EssentialFaults.unused(claimed, used)) {
       leftOut.replace(kind, late, "claimed, but not tested in this run; raise --time-limit");
     }
-    leftOut.replace(
-        FaultKind.PARTITION_LEADER.word(),
-        late,
-        "not tested in this run, although most stale reads need it; raise --time-limit");
     test.faults().leftOut().forEach(leftOut::putIfAbsent);
     return new RunDescription(
         spec,

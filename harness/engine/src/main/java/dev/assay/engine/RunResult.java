@@ -7,6 +7,7 @@ import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.run.LeftOutFaults;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -25,6 +26,7 @@ import dev.assay.report.TraceWriter;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.TimedLog;
+import dev.assay.report.text.Untested;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.DateTimeException;
@@ -51,14 +53,15 @@ public record RunResult(
     RunFiles files,
     Judgement judgement,
     long millis,
-    Optional<StretchPace> pace) {
+    Optional<StretchPace> pace,
+    RunSample sample) {
   /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
   public static final String NO_TIME = "no time for it in ";
 
   /** The characters that are left after a label on a terminal's line. */
   private static final int LINE = 100;
 
-  /** A run without stretches. */
+  /** A run without stretches or situations. */
   public RunResult(
       RunDescription description,
       Backend hosting,
@@ -67,16 +70,30 @@ public record RunResult(
       RunFiles files,
       Judgement judgement,
       long millis) {
-    this(description, hosting, seeded, rerun, files, judgement, millis, Optional.empty());
+    this(
+        description,
+        hosting,
+        seeded,
+        rerun,
+        files,
+        judgement,
+        millis,
+        Optional.empty(),
+        RunSample.NONE);
   }
 
   /** The same run, whose files have moved. */
   public RunResult in(RunFiles moved) {
-    return new RunResult(description, hosting, seeded, rerun, moved, judgement, millis, pace);
+    return new RunResult(
+        description, hosting, seeded, rerun, moved, judgement, millis, pace, sample);
   }
 
   public RunSpec spec() {
     return description.spec();
+  }
+
+  public Untested untested() {
+    return Untested.of(judgement.verdict(), judgement.guarantees(), sample);
   }
 
   /** The fault kinds of the named groups that could not be used, with reasons. */
@@ -262,6 +279,7 @@ public record RunResult(
             .map(it -> new Checked(it.name(), it.verdict().word(), it.anomaly(), it.reason()))
             .toList();
     json.put("guarantees", checked);
+    json.put("untested", untested());
     json.put("seed", spec().seed());
     json.put(
         "faults",

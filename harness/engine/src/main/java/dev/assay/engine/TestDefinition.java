@@ -194,8 +194,7 @@ public record TestDefinition(
 
   /**
    * A user's claim always applies. The sessions of a built-in client count only if the run asks for
-   * that, so that earlier runs keep their course. Stretches choose the operations' times
-   * themselves.
+   * that and has no stretches, which reach more with clients that they may hold back and replace.
    */
   private BuiltInWorkload leasing(BuiltInWorkload ours) {
     LeaseClaims claims = system.server().lease();
@@ -206,11 +205,11 @@ public record TestDefinition(
       return ours.leasing(claims, system.claims().recoveryMillis());
     }
     boolean asked =
-        !claims.builtIn() || ours.chosen().contains(BuiltInWorkload.LEASES) || hitsClients();
-    boolean on =
-        asked
-            && !spec.variety().features().without().contains(BuiltInWorkload.LEASES)
+        (ours.chosen().contains(BuiltInWorkload.LEASES) || hitsClients())
             && plan.stretches().isEmpty();
+    boolean on =
+        (asked || !claims.builtIn())
+            && !spec.variety().features().without().contains(BuiltInWorkload.LEASES);
     return ours.leasing(on ? claims : LeaseClaims.NONE, system.claims().recoveryMillis());
   }
 

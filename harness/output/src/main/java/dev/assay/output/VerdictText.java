@@ -56,6 +56,7 @@ public final class VerdictText {
       out.println("  the seeded bug " + bug + " is enabled");
     }
     if (!tried) {
+      checked.untested().lines().forEach(line -> out.println("  " + TerminalText.line(line)));
       judgement.outageWarning().ifPresent(text -> out.println("  " + text));
     }
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {

@@ -35,6 +35,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
               .formatted(Markdown.text(each.text()), Markdown.code(each.heal())));
     }
     out.paragraph(Markdown.text(input.reason()));
+    input.untested().forEach(text -> out.paragraph(Markdown.text(text)));
     input.outageWarning().ifPresent(text -> out.paragraph(Markdown.text(text)));
     input.paceText().ifPresent(text -> out.paragraph(Markdown.text(text)));
     String repeat = Markdown.code(input.repeatCommand());

@@ -4,6 +4,7 @@ import dev.assay.history.fault.FaultKind;
 import dev.assay.search.trial.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Describes what a search cannot try on a target. */
 final class SearchLimits {
@@ -11,11 +12,19 @@ final class SearchLimits {
 
   /** Sentences for the user. */
   static List<String> of(Target target) {
-    if (target.lease().ofClient()) {
-      return List.of(
-          "The server is trusted (subject: client), so all trials test the clients' leases.");
+    List<String> limits = new ArrayList<>();
+    List<String> unselected = target.scope().clients().unselected();
+    if (!unselected.isEmpty()) {
+      limits.add(
+          "Workloads that the client supports, but defaults.workloads omits: %s."
+              .formatted(String.join(", ", new TreeSet<>(unselected))));
     }
-    List<String> limits = new ArrayList<>(ofDisks(target));
+    if (target.lease().ofClient()) {
+      limits.add(
+          "The server is trusted (subject: client), so all trials test the clients' leases.");
+      return limits;
+    }
+    limits.addAll(ofDisks(target));
     if (target.stretchWorkloads().isEmpty()) {
       limits.add(
           "No stretches are tried: " + target.stretches(target.basicWorkload()).reason() + ".");

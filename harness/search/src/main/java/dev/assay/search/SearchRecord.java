@@ -39,7 +39,6 @@ final class SearchRecord {
   private final List<SearchSummary.Trial> trials = new ArrayList<>();
   private final Map<String, SearchSummary.Source> sources = new LinkedHashMap<>();
   private final Map<Integer, SearchSummary.OnRealTime> onRealTime = new HashMap<>();
-  private final WorkloadReach reach = new WorkloadReach();
   private Activity activity = Activity.NONE;
 
   /** The reason of the first trial with a suspected violation; else empty. */
@@ -129,7 +128,6 @@ final class SearchRecord {
     if (!news.feedback().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
-    reach.add(news);
     suspicion =
         suspicion.isEmpty() && outcome.has(Outcome.Doubt.SUSPECTED) ? outcome.reason() : suspicion;
     activity = activity.plus(outcome.feedback().activity());
@@ -198,7 +196,7 @@ final class SearchRecord {
             target.scope().unavailable(),
             List.copyOf(sources.values()))
         .with(ending.stopped(), target.namesLeader())
-        .ended(ending.end(), reach.unreached(target), generators.covering.table());
+        .ended(ending.end(), generators.covering.untested(), generators.covering.table());
   }
 
   /** Rewrites the summaries in the search's folder. */
@@ -240,7 +238,6 @@ final class SearchRecord {
     generators.learning.note().ifPresent(notes::add);
     generators.gaps.note().ifPresent(notes::add);
     notes.addAll(scheduler.shares.notes());
-    notes.addAll(reach.notes(target));
     notes.addAll(errors.notes());
     notes.addAll(SearchLimits.of(target));
     notes.addAll(files.notes());

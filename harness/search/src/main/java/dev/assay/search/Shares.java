@@ -127,7 +127,7 @@ final class Shares {
   /** A fault amid leases matters most to those who have described nothing else. */
   private double worthOfLease() {
     return target.workloads().stream().allMatch(target::locks)
-        ? 20
+        ? 4
         : target.lease().builtIn() ? 0.2 : 1;
   }
 

@@ -1,7 +1,6 @@
 package dev.assay.search;
 
 import dev.assay.checker.history.Voters;
-import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -186,7 +185,7 @@ public record TrialRunner(
     if (!job.trial().kinds().contains(FaultKind.MEMBERSHIP.word())) {
       feedback = feedback.withNonVoters(Voters.othersAtEnd(checked.history()));
     }
-    feedback = feedback.withSituations(SituationRecogniser.count(checked.history()));
+    feedback = feedback.withSituations(checked.result().sample().counts());
     return outcome.with(feedback.with(trace, activity)).in(folder, outcome.millis(), own);
   }
 

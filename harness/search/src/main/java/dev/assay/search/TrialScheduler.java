@@ -42,10 +42,10 @@ final class TrialScheduler {
   /** The replays that {@link #mayWait} get this part of one lane. */
   private static final double REPLAY_SHARE = 0.5;
 
-  /** Until the basic situations are covered, they get this part of the time. */
+  /** The required situations and those of holders get this part of the time. */
   private static final double BASIC_SHARE = 0.4;
 
-  /** The others get this part. Walks and chains combine faults too, and aim them more exactly. */
+  /** The others get this part, since walks and chains reach many of them in passing. */
   private static final double FURTHER_SHARE = 0.1;
 
   /** A trial that runs alone is charged for this many lanes. */
@@ -148,8 +148,9 @@ final class TrialScheduler {
 
   private boolean isDue(Job covering) {
     long all = spentMillis.values().stream().mapToLong(it -> it).sum();
+    // A further trial counts in advance, or else it would delay the first walks and chains.
     return generators.covering.isFurther(covering)
-        ? furtherMillis <= FURTHER_SHARE * all
+        ? furtherMillis + LEAST_MILLIS <= FURTHER_SHARE * all
         : spentMillis.getOrDefault(Purpose.COVER, 0L) <= BASIC_SHARE * all;
   }
 

@@ -174,8 +174,8 @@ final class GeneratorPropertyTest {
             Scope.Sharing.NONE,
             tunable,
             new NonVoters(),
-            new Scope.Clients(_ -> partial == 0 ? 0 : 100_000, List.of(), List.of(), lease),
-            Scope.usual().traits());
+            new Scope.Clients(_ -> partial == 0 ? 0 : 100_000, List.of()),
+            Searches.traits(lease));
     RunSpec place =
         all.place().withSeed(random.nextInt(1_000_000)).withConcurrency(1 + random.nextInt(40));
     List<String> workloads =

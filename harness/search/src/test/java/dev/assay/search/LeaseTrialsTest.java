@@ -44,7 +44,6 @@ final class LeaseTrialsTest {
     Stream.of(FaultKind.values()).filter(FaultKind::hitsClient).forEach(it -> kinds.add(it.word()));
     kinds.add("action-compact");
     Scope plain = Scope.usual();
-    var clients = new Scope.Clients(_ -> 0, List.of(), List.of(), lease);
     return new Target(
         usual.place().withCluster(cluster),
         List.of("lock", "election", "register"),
@@ -61,8 +60,8 @@ final class LeaseTrialsTest {
             plain.sharing(),
             Map::of,
             plain.nonVoters(),
-            clients,
-            Scope.usual().traits()));
+            Scope.Clients.PLAIN,
+            Searches.traits(lease)));
   }
 
   private static List<Job> jobs(Target target) {

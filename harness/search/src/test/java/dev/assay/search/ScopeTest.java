@@ -3,6 +3,7 @@ package dev.assay.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.batch.Shard;
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.disk.DiskPlayback.Call;
 import dev.assay.search.crash.Scenarios;
 import dev.assay.search.trial.Feedback;
@@ -138,8 +139,8 @@ final class ScopeTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> 0, List.of(), List.of("deletes")),
-            Scope.usual().traits());
+            Scope.Clients.PLAIN,
+            Searches.traits(LeaseClaims.NONE, "deletes"));
     Target able =
         new Target(
             usual.place(),

@@ -1,9 +1,11 @@
 package dev.assay.search;
 
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.history.fault.FaultKind;
@@ -57,6 +59,11 @@ final class Searches {
   }
 
   /** Three nodes on virtual time, which lacks some faults. */
+  static SystemTraits traits(LeaseClaims lease, String... extras) {
+    return new SystemTraits(
+        List.of(), true, 20_000, false, true, true, List.of(), lease, List.of(extras));
+  }
+
   static Target virtual() {
     Target real = target(3, true);
     List<String> kinds = new ArrayList<>(real.kinds());

@@ -38,7 +38,7 @@ class SnapshotLoadTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> largestValue, List.of(), List.of()),
+            new Scope.Clients(_ -> largestValue, List.of()),
             Scope.usual().traits());
     var target =
         new Target(

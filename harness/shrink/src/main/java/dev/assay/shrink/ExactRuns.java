@@ -149,7 +149,15 @@ final class ExactRuns implements AutoCloseable {
 
   private static RunResult with(RunResult run, RunDescription description, RunFiles files) {
     return new RunResult(
-        description, run.hosting(), false, "", files, run.judgement(), run.millis(), run.pace());
+        description,
+        run.hosting(),
+        false,
+        "",
+        files,
+        run.judgement(),
+        run.millis(),
+        run.pace(),
+        run.sample());
   }
 
   @Override

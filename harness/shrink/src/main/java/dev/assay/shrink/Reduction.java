@@ -5,6 +5,7 @@ import dev.assay.batch.Trials;
 import dev.assay.batch.ViolationClass;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
@@ -122,7 +123,8 @@ public record Reduction(
             run.files(),
             run.judgement(),
             0,
-            StretchPace.of(history));
+            StretchPace.of(history),
+            RunSample.NONE);
     try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
       findMoment(
           new Run.Checked(result, history),

@@ -8,9 +8,6 @@ import dev.assay.batch.Shard;
 import dev.assay.batch.Trials;
 import dev.assay.batch.Waivers;
 import dev.assay.batch.merge.PartFile;
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.History;
-import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.TimeRange;
@@ -191,9 +188,7 @@ public final class Suite {
       if (checked.healFailed()) {
         unhealed.add(checked);
       }
-      List<Entry> history = History.read(checked.files().history()).entries();
-      return SuiteRun.of(
-          run, checked, waivers.applyTo(checked), SituationRecogniser.count(history));
+      return SuiteRun.of(run, checked, waivers.applyTo(checked), checked.sample().counts());
     } catch (InterruptedRunException interrupted) {
       return SuiteRun.notRun(run, "The run was interrupted.");
     } catch (OutputException full) {

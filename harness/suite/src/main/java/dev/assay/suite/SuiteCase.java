@@ -1,8 +1,9 @@
 package dev.assay.suite;
 
 import dev.assay.batch.PlannedRun;
-import dev.assay.batch.cover.CoverRun;
 import dev.assay.core.run.Seed;
+import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.cover.CoverRun;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,7 +44,8 @@ public record SuiteCase(
   }
 
   static SuiteCase aimed(SuiteRequest request, CoverRun cover, long seed, String name) {
-    PlannedRun run = cover.planned(seed);
+    ScriptedRun script = cover.scripted(seed);
+    var run = new PlannedRun(script.spec(), script.faultWords(), script.plan());
     return new SuiteCase(run, name, subject(request, run, name), false, cover);
   }
 

@@ -2,11 +2,11 @@ package dev.assay.suite;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
@@ -90,8 +90,7 @@ public record SuiteRequest(
       Map<String, String> unserved = setup.unserved();
       List<String> served =
           setup.workloads().names().stream().filter(it -> !unserved.containsKey(it)).toList();
-      return new Tested(
-          base.system(), setup.means(base), unserved, SystemTraits.of(setup, base, served));
+      return new Tested(base.system(), setup.means(base), unserved, setup.traits(base, served));
     }
 
     @JsonProperty

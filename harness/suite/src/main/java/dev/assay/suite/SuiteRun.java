@@ -120,6 +120,7 @@ public record SuiteRun(
             kinds(),
             spec.seed(),
             test.failedBefore(),
+            test.cover() != null,
             judgement().map(RunFindings::violations).orElse(List.of()),
             waived.collect(Collectors.joining("; ")),
             checked == null ? 0 : checked.millis(),

@@ -2,14 +2,14 @@ package dev.assay.suite;
 
 import dev.assay.batch.cover.CoverPlanner;
 import dev.assay.batch.cover.CoverResult;
-import dev.assay.batch.cover.CoverRun;
-import dev.assay.batch.cover.CoverScope;
 import dev.assay.batch.cover.Missing;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.RunResult;
+import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.cover.CoverScope;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
 import java.nio.file.Path;

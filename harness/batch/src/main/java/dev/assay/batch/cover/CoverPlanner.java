@@ -3,6 +3,8 @@ package dev.assay.batch.cover;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.checker.situation.WorkloadJob;
+import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.cover.CoverScope;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class CoverPlanner {
   /** The most situations in a run, for each attempt. One bad step can cost a run its verdict. */
-  private static final List<Integer> SIZES = List.of(8, 3, 1, 1, 1);
+  private static final List<Integer> SIZES = List.of(12, 3, 1, 1, 1);
 
   /** A situation that is not required gets this number of attempts. */
   private static final int OPTIONAL_ATTEMPTS = 2;
@@ -54,16 +56,9 @@ public final class CoverPlanner {
     }
     Row first = rows.getFirst();
     List<String> usable = among(first, workloads);
-    var steps = new SituationSteps(scope, usable.get(runs(first) % usable.size()), random);
-    CoverRun run = steps.add(first);
-    for (Row row : alike(first, rows)) {
-      CoverRun longer = steps.add(row);
-      if (!fits.test(longer)) {
-        break;
-      }
-      run = longer;
-    }
-    return Optional.of(run);
+    String workload = usable.get(runs(first) % usable.size());
+    return Optional.of(
+        CoverRun.of(scope, workload, scope.clients(workload), alike(first, rows), fits, random));
   }
 
   private Stream<Row> worthTrying() {
@@ -79,13 +74,12 @@ public final class CoverPlanner {
                 .thenComparingInt(this::runs));
   }
 
-  /** The other rows that may share a run with the first one. */
+  /** The first row, and those that may share its run. */
   private List<Row> alike(Row first, List<Row> rows) {
     return rows.stream()
         .filter(row -> row.situation().job() == first.situation().job())
         .filter(row -> row.tier() == first.tier() && attempts(row) == attempts(first))
         .limit(SIZES.get(attempts(first)))
-        .skip(1)
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.assay.batch.cover;
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
+import dev.assay.engine.cover.CoverScope;
 import dev.assay.report.suite.SituationRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

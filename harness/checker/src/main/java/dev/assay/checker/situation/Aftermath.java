@@ -5,7 +5,6 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.lease.LockStates.Hold;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ final class Aftermath {
   /** The nodes that it hit and that have clients. */
   private final List<String> nodes;
 
-  /** The locks of the holders that it hit. */
   private final List<String> locks;
 
   /** The key that was written right before all nodes stopped; null if any key will do. */
@@ -39,12 +37,7 @@ final class Aftermath {
     this.removed = episode.strike.removes();
     this.silent = new HashSet<>(nodes);
     this.key = witnesses.key;
-    this.locks =
-        episode.strike.victims().stream()
-            .map(it -> it.part().hold())
-            .filter(Objects::nonNull)
-            .map(Hold::key)
-            .toList();
+    this.locks = episode.strike.locks();
   }
 
   /** The nodes and the key at which a fault's harm would show. */

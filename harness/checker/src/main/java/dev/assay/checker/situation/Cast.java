@@ -87,9 +87,7 @@ final class Cast {
   }
 
   List<Part> nodes() {
-    return run.nodes().stream()
-        .map(node -> new Part(Part.NO_CLIENT, Who.CLIENT, node, place(node), null))
-        .toList();
+    return run.nodes().stream().map(node -> Part.ofNode(node, place(node))).toList();
   }
 
   private Part client(int client, Entry last) {
@@ -97,7 +95,8 @@ final class Cast {
     @Nullable Hold hold = holds.get(client);
     hold = hold != null && hold.end() == LockStates.End.OPEN ? hold : null;
     Who who = hold != null ? Who.HOLDER : state(client, last);
-    return new Part(client, who, node, run.pinned() ? place(node) : Place.ANY, hold);
+    String lock = who == Who.CLIENT ? "" : hold != null ? hold.key() : String.valueOf(last.key());
+    return new Part(client, who, node, run.pinned() ? place(node) : Place.ANY, lock, hold);
   }
 
   private Who state(int client, Entry last) {

@@ -96,6 +96,15 @@ final class Episode {
     }
   }
 
+  /** Whether it keeps nodes out that have missed an acknowledged write. */
+  boolean leavesNodesBehind() {
+    return removesNodes() && written;
+  }
+
+  boolean removesNodes() {
+    return strike.removes() && !strike.nodes().isEmpty();
+  }
+
   /** Whether it has had its consequence for a victim in this state, or no longer can. */
   boolean isDecided(Who who, Place place, long now) {
     List<Victim> victims =

@@ -9,10 +9,16 @@ import org.jspecify.annotations.Nullable;
  * A client and its node at one moment.
  *
  * @param client {@link #NO_CLIENT} if it stands only for the node
+ * @param lock the one that it holds, awaits or releases; else empty
  * @param hold null unless it is a holder
  */
-public record Part(int client, Who who, String node, Place place, LockStates.@Nullable Hold hold) {
+public record Part(
+    int client, Who who, String node, Place place, String lock, LockStates.@Nullable Hold hold) {
   public static final int NO_CLIENT = -1;
+
+  static Part ofNode(String node, Place place) {
+    return new Part(NO_CLIENT, Who.CLIENT, node, place, "", null);
+  }
 
   /** Whether it was a holder, whose hold has ended since. */
   public boolean hasLetGo() {
@@ -24,6 +30,6 @@ public record Part(int client, Who who, String node, Place place, LockStates.@Nu
   }
 
   Part asClient() {
-    return new Part(client, Who.CLIENT, node, place, null);
+    return new Part(client, Who.CLIENT, node, place, "", null);
   }
 }

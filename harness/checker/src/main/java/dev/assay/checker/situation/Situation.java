@@ -12,8 +12,7 @@ import java.util.Optional;
  *
  * @param place the role of the client's node, or of the node that was hit
  * @param fault see {@link #faultOf}
- * @param beneath a lasting fault that had begun earlier, {@link #RECOVERY} or {@link #RETURN}; else
- *     empty
+ * @param beneath a lasting fault that had begun earlier, or one of the constants; else empty
  */
 public record Situation(
     WorkloadJob job,
@@ -28,6 +27,15 @@ public record Situation(
 
   /** The fault hit a leader that had led before, and had had a successor since. */
   public static final String RETURN = "return";
+
+  /**
+   * The fault hit the leader while a follower was out that had missed a write. With three nodes,
+   * that follower must then help to elect the only node that has the write.
+   */
+  public static final String LAG = "lag";
+
+  /** Likewise, but the node that was out was the leader's predecessor. */
+  public static final String SUCCESSION = "succession";
 
   /** The state of a client when the fault began. */
   public enum Who {
@@ -159,6 +167,8 @@ public record Situation(
       case "" -> "";
       case RECOVERY -> ", while a node recovers";
       case RETURN -> ", once a former leader leads again";
+      case LAG -> ", while a follower lags behind";
+      case SUCCESSION -> ", while its predecessor is still out";
       default -> ", under " + beneath;
     };
   }

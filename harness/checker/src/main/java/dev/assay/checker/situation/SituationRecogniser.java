@@ -23,6 +23,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,9 @@ public final class SituationRecogniser {
   /** Whether the clients have observed anything yet. Some workloads read only at their end. */
   private boolean observes;
 
+  /** {@code ofLeader} has the circumstances that count only if the fault hits the leader. */
   private record Begun(
-      Strike.Onset onset, @Nullable String key, boolean inRecovery, boolean leaderHasReturned) {}
+      Strike.Onset onset, @Nullable String key, boolean inRecovery, Set<String> ofLeader) {}
 
   private record Active(Episode episode, Aftermath.Witnesses witnesses) {}
 
@@ -134,7 +136,15 @@ public final class SituationRecogniser {
         onset,
         lastWrite == null ? null : lastWrite.key(),
         !run.holders() && recovering.stream().anyMatch(Aftermath::awaitsNode),
-        cast.leaderHasReturned());
+        circumstancesOfLeader());
+  }
+
+  private Set<String> circumstancesOfLeader() {
+    Set<String> all = new TreeSet<>(cast.leaderHasReturned() ? Set.of(Situation.RETURN) : Set.of());
+    episodes()
+        .filter(it -> it.leavesNodesBehind() && !it.strike.nodes().contains(cast.leader()))
+        .forEach(it -> all.add(it.strike.needsSuccessor() ? Situation.SUCCESSION : Situation.LAG));
+    return all;
   }
 
   private Active proven(Begun begun, Entry proof) {
@@ -157,8 +167,8 @@ public final class SituationRecogniser {
     if (begun.inRecovery) {
       all.add(Situation.RECOVERY);
     }
-    if (begun.leaderHasReturned && strike.nodes().contains(begun.onset.leader())) {
-      all.add(Situation.RETURN);
+    if (strike.nodes().contains(begun.onset.leader())) {
+      all.addAll(begun.ofLeader);
     }
     return all;
   }
@@ -247,9 +257,13 @@ public final class SituationRecogniser {
         || active.lastEntry().getValue().episode.isDecided(who, place, nowNanos);
   }
 
-  /** Whether the service works, and the clients have seen the result of every healed fault. */
+  /**
+   * Whether the service works, also without the nodes that are removed now, and the clients have
+   * seen the result of every healed fault.
+   */
   public boolean hasRecovered() {
     return lastWrite != null
+        && episodes().filter(Episode::removesNodes).allMatch(Episode::leavesNodesBehind)
         && recovering.isEmpty()
         && (!awaitsObservation() || unobserved.stream().allMatch(Aftermath::isObserved));
   }
@@ -268,10 +282,17 @@ public final class SituationRecogniser {
   /**
    * A client that the {@code latest} entry leaves in this state, on a node with this role. A
    * request must have just been sent. {@link Who#CLIENT} is found right after any write, and is a
-   * mere node if no client uses one with that role.
+   * mere node if no client uses one with that role. A lock is passed over while a fault hits one of
+   * its clients alone.
    */
   public Optional<Part> find(Who who, Place place, Entry latest) {
-    Stream<Part> clients = cast.clients().stream().filter(it -> it.isAt(place));
+    List<String> busy =
+        episodes()
+            .filter(it -> it.strike.kind().hitsClient() && it.strike.locks().size() == 1)
+            .flatMap(it -> it.strike.locks().stream())
+            .toList();
+    Stream<Part> clients =
+        cast.clients().stream().filter(it -> it.isAt(place) && !busy.contains(it.lock()));
     List<Part> found =
         switch (who) {
           case CLIENT -> latest.equals(lastWrite) ? clientsOrNodes(clients, place) : List.of();

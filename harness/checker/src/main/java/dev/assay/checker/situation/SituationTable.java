@@ -1,7 +1,9 @@
 package dev.assay.checker.situation;
 
+import static dev.assay.checker.situation.Situation.LAG;
 import static dev.assay.checker.situation.Situation.RECOVERY;
 import static dev.assay.checker.situation.Situation.RETURN;
+import static dev.assay.checker.situation.Situation.SUCCESSION;
 import static dev.assay.history.fault.FaultKind.CLIENT_CUT;
 import static dev.assay.history.fault.FaultKind.CLIENT_DELAY;
 import static dev.assay.history.fault.FaultKind.CLIENT_KILL;
@@ -35,6 +37,8 @@ import java.util.stream.Stream;
  * kind has one row for the first job with holders, and one for the first job without.
  */
 public final class SituationTable {
+  public static final int LEAST_VOTERS_FOR_FAILOVER = 3;
+
   private static final List<FaultKind> REMOVALS = List.of(PARTITION, KILL, PAUSE);
   private static final List<FaultKind> CLIENT_REMOVALS =
       List.of(CLIENT_CUT, CLIENT_KILL, CLIENT_PAUSE);
@@ -104,7 +108,7 @@ public final class SituationTable {
     public String firstKind() {
       return switch (situation.beneath()) {
         case RECOVERY -> KILL.word();
-        case RETURN -> PARTITION.word();
+        case RETURN, LAG, SUCCESSION -> PARTITION.word();
         default -> situation.beneath();
       };
     }
@@ -277,7 +281,8 @@ public final class SituationTable {
             .filter(row -> row.situation.length() == Length.LONG)
             .toList();
     Stream<String> lasting = LASTING.stream().map(FaultKind::word);
-    for (String beneath : Stream.concat(Stream.of(RECOVERY, RETURN), lasting).toList()) {
+    for (String beneath :
+        Stream.concat(Stream.of(LAG, SUCCESSION, RECOVERY, RETURN), lasting).toList()) {
       for (Row single : singles) {
         Situation pair = single.situation.above(beneath);
         // A recovery is too short to wait for a client, so the kind must find the leader itself.
@@ -294,6 +299,7 @@ public final class SituationTable {
     return switch (pair.beneath()) {
       case RECOVERY -> deposes && subject.pinned && pair.who() == Who.CLIENT;
       case RETURN -> deposes;
+      case LAG, SUCCESSION -> deposes && subject.pinned;
       default -> !FaultKind.named(pair.beneath()).hitsClient() || pair.who() == Who.HOLDER;
     };
   }

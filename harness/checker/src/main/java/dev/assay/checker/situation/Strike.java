@@ -73,6 +73,17 @@ record Strike(
     return removes(kind, fault);
   }
 
+  /**
+   * The locks at which its harm would show: those of its holders, or of the clients that it hit.
+   */
+  List<String> locks() {
+    return victims.stream()
+        .map(Victim::part)
+        .filter(it -> it.hold() != null || (kind.hitsClient() && it.who() != Who.CLIENT))
+        .map(Part::lock)
+        .toList();
+  }
+
   private static boolean removes(FaultKind kind, String fault) {
     return switch (kind) {
       case CLIENT_CUT, CLIENT_KILL, CLIENT_PAUSE -> true;
@@ -137,6 +148,6 @@ record Strike(
   }
 
   private static Part anyNode() {
-    return new Part(Part.NO_CLIENT, Who.CLIENT, "", Place.ANY, null);
+    return Part.ofNode("", Place.ANY);
   }
 }

@@ -8,7 +8,10 @@ import dev.assay.checker.situation.Situation.Place;
 import dev.assay.checker.situation.Situation.Who;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SituationRecogniserTest {
   private static final String DEPOSED = "registers/client/leader/own/partition/long";
@@ -98,6 +101,45 @@ final class SituationRecogniserTest {
         .containsExactly(
             "registers/client/leader/own/kill/long",
             "registers/client/leader/own/kill/long/clock-jump");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n3, n1, lag", "n1, n2, succession"})
+  void aLeaderThatIsRemovedWhileAnotherNodeLacksAWriteMakesAPair(
+      String out, String leader, String circumstance) {
+    for (boolean written : List.of(true, false)) {
+      Story story = registers().ok(2, "read", "x").cutOff(out).leads(leader);
+      assertThat(story.live().hasRecovered()).isFalse();
+      if (written) {
+        assertThat(story.ok(1, "write", "x").live().hasRecovered()).isTrue();
+      }
+      story.inject("kill", leader).heal().heal();
+      IntStream.range(0, 3).forEach(it -> story.ok(it, "write", "x").ok(it, "read", "x"));
+      assertThat(story.situations().stream().filter(it -> it.endsWith("/" + circumstance)))
+          .hasSize(written ? 1 : 0);
+    }
+  }
+
+  @Test
+  void aLockIsPassedOverWhileAFaultHitsOneOfItsClients() {
+    Story story = cutHolder();
+    assertThat(story.live().find(Who.WAITER, Place.ANY, story.entries.getLast())).isEmpty();
+    story.ok(0, "acquire", "other");
+    assertThat(story.live().find(Who.HOLDER, Place.ANY, story.entries.getLast()).map(Part::lock))
+        .contains("other");
+    story.heal();
+    assertThat(story.live().find(Who.WAITER, Place.ANY, story.entries.getLast())).isPresent();
+  }
+
+  @Test
+  void aRunKnowsWhichRequiredSituationsItHasMissed() {
+    Story story = recovered(registers().inject("kill", "n1").ok(1, "write", "x"));
+    assertThat(RunSample.of(story.entries).missed())
+        .extracting(Situation::fault)
+        .containsExactly("partition", "pause");
+    assertThat(RunSample.of(story.entries.subList(1, story.entries.size())))
+        .as("another tool's history")
+        .isEqualTo(RunSample.NONE);
   }
 
   /** Client 1 holds the lock and is cut off, and client 2 waits for it. */

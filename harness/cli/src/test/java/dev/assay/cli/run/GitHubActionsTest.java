@@ -64,7 +64,8 @@ final class GitHubActionsTest {
   }
 
   private static Case row(Status status, String reason) {
-    Case.Run run = new Case.Run("set", "reference", List.of("kill"), 7, false, List.of(), "", 1, 1);
+    Case.Run run =
+        new Case.Run("set", "reference", List.of("kill"), 7, false, false, List.of(), "", 1, 1);
     return new Case(
         "set on reference, kill", status, reason, "./assay run --seed 7", "", run, List.of());
   }

@@ -134,7 +134,11 @@ public abstract class LinkHolds implements Traffic {
             action.id(),
             id ->
                 new Hold(
-                    tokens.incrementAndGet(), id, datagrams || has(action, OVERTAKE), datagrams));
+                    tokens.incrementAndGet(),
+                    id,
+                    datagrams || has(action, OVERTAKE),
+                    datagrams,
+                    has(action, Traffic.COPIES)));
     begin(hold, links);
     send(hold, links);
     Map<Link, Position> seen = await(hold, links, Position.HELD, LIMIT);

@@ -154,7 +154,7 @@ final class PacketGate {
       acknowledged.put(packet.flow(), content.acknowledged());
     }
     boolean datagram = message && content.udp();
-    Kept entry = new Kept(packet, message, datagram ? choose() : null, false);
+    Kept entry = new Kept(packet, message, datagram ? choose(false) : null, false);
     if (covered(entry)) {
       keep(entry);
       acknowledge(entry);
@@ -166,18 +166,19 @@ final class PacketGate {
     }
   }
 
-  /** Each overtaking hold picks a third of the datagrams. */
-  private @Nullable Hold choose() {
+  /** Each overtaking hold picks a third of the datagrams, unless it only copies them. */
+  private @Nullable Hold choose(boolean toCopy) {
     for (Map.Entry<Hold, Active> each : holds.entrySet()) {
-      if (each.getKey().overtake() && each.getValue().random.nextInt(3) == 0) {
-        return each.getKey();
+      Hold hold = each.getKey();
+      if (hold.onlyCopies() ? toCopy : hold.overtake() && each.getValue().random.nextInt(3) == 0) {
+        return hold;
       }
     }
     return null;
   }
 
   private void copy(QueuedPacket packet) {
-    Hold hold = choose();
+    Hold hold = choose(true);
     if (hold != null
         && fits(packet)
         && active(hold).copies < (hold.onlyDatagrams() ? MOST_PACKETS / 2 : MOST_COPIES)) {

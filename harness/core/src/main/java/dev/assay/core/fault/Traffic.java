@@ -21,6 +21,12 @@ public interface Traffic {
    */
   String OVERTAKE = "overtake";
 
+  /**
+   * The parameter of the fault {@code datagrams} that delays no datagram, and only repeats them at
+   * the heal. No client then blocks, so the copies include many requests.
+   */
+  String COPIES = "copies";
+
   /** Starts to observe, and then calls {@code done} with an empty string, or with the error. */
   void start(Consumer<String> done);
 

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class Generators {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
+  /** The name of the event {@link #turnover}. */
+  public static final String TURNOVER = "turnover";
+
   private static final String NEW_KEYS = "new-keys";
 
   private Generators() {}
@@ -118,6 +121,14 @@ public final class Generators {
    */
   public static Entry newKeys(long count) {
     return Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), NEW_KEYS, count);
+  }
+
+  /**
+   * The event on which clients that set their own pace pass one lock on at once, which makes the
+   * servers write. Each {@code round} selects the next lock.
+   */
+  public static Entry turnover(long round) {
+    return Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), TURNOVER, round);
   }
 
   /** Emits random operations for random free processes, forever. */

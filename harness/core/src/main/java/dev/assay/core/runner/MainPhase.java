@@ -20,6 +20,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.steer.ClientSteering;
+import dev.assay.core.steer.HoldsLeases;
 import dev.assay.core.steer.Steering;
 import dev.assay.core.view.ClientView;
 import dev.assay.core.view.ClusterView;
@@ -275,8 +276,7 @@ final class MainPhase extends Phase {
     List<Stretch> given = plan.stretches();
     boolean steers = run.cluster().traffic().isPresent() && (source != null || !given.isEmpty());
     if (settings.lease().isClaimed()) {
-      Generator paced =
-          steers ? steered(work, given) : HoldsLeases.in(run.workload()) ? work : rated(work);
+      Generator paced = steers ? steered(work, given) : rated(work);
       view.follow(new ClientView(spec.concurrency(), settings.lease().nanos()));
       residents = new Residents(context, paced, this::begun, this::finish);
       return residents.stage();
@@ -344,7 +344,7 @@ final class MainPhase extends Phase {
 
   private Generator rated(Generator work) {
     RunSpec spec = run.spec();
-    return spec.rate() > 0
+    return spec.rate() > 0 && !HoldsLeases.in(run.workload())
         ? Generators.rate(new Seed(spec.seed()).fork("rate"), spec.rate(), work)
         : work;
   }
@@ -405,13 +405,14 @@ final class MainPhase extends Phase {
     exercise.expect(rest.faults());
     List<Step> steps = new ArrayList<>(rest.steps());
     if (rest.isSchedule()) {
-      // The last fault's result is awaited like those of the others.
-      rest.conditions()
-          .filter(Consequence.Recovered.class::isInstance)
-          .findFirst()
-          .ifPresent(recovered -> steps.add(Step.await(recovered)));
-      // A schedule's clock stands still during each step, and the phase ends by that clock.
-      steps.add(Step.await(new Times.After(left - rest.pausesNanos())));
+      // The last fault's result is awaited like those of the others. Any other schedule's clock
+      // stands still during each step, and the phase ends by that clock.
+      steps.add(
+          Step.await(
+              rest.conditions()
+                  .filter(Consequence.Recovered.class::isInstance)
+                  .findFirst()
+                  .orElse(new Times.After(left - rest.pausesNanos()))));
     }
     runSteps(new Plan(steps, rest.schedule()));
     if (mostOvertimeNanos() > 0 || residents != null) {

@@ -6,6 +6,7 @@ import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.run.FaultWindows;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.steer.HoldsLeases;
 import dev.assay.history.fault.FaultFields;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.NemesisEntry;

@@ -3,6 +3,7 @@ package dev.assay.core.steer;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -31,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * #sessions hold sessions}, it instead works through all faults, as a stale holder of a lock or a
  * watch would.
  *
+ * <p>Clients that {@linkplain #selfPaced hold leases} are never held back or replaced, since the
+ * claims on leases assume that. A cue that needs writes makes them pass a lock on. After an
+ * election that is the next lock, so that the holder of the previous one shows a lost grant.
+ *
  * <p>Unlike other generators it has state. That is safe because it emits only operations that are
  * due, which the scheduler never discards. Confined to the driver.
  */
@@ -48,6 +53,10 @@ public final class ClientSteering implements Generator {
   final BlockedClients blocked;
   final UnreadKeys unread;
   final Backoff backoff = new Backoff();
+
+  /** Whether the clients hold leases, so that a long time without a write need not be a stall. */
+  final boolean selfPaced;
+
   private final Pacing pacing;
   private final Rereads rereads;
   private final ClusterView view;
@@ -84,6 +93,7 @@ public final class ClientSteering implements Generator {
       RunSpec spec, Workload workload, Generator work, ClusterView view, Elections elections) {
     String keyRead = workload.keyRead().orElse("");
     this.work = work;
+    this.selfPaced = HoldsLeases.in(workload);
     this.view = view;
     this.elections = elections;
     this.reach = view.reach();
@@ -104,7 +114,8 @@ public final class ClientSteering implements Generator {
     for (int slot = 0; slot < spec.concurrency(); slot++) {
       boolean first = slot < names.size();
       Job job = first && slot + names.size() < spec.concurrency() ? special : Job.WRITER;
-      slots.add(new ClientSlot(names.get(slot % names.size()), job, first));
+      slots.add(
+          new ClientSlot(names.get(slot % names.size()), selfPaced ? Job.RESIDENT : job, first));
     }
   }
 
@@ -223,6 +234,9 @@ public final class ClientSteering implements Generator {
     if (released) {
       return work.next(context);
     }
+    if (selfPaced) {
+      return atOwnPace(context);
+    }
     long now = context.nowNanos();
     List<Integer> free = new ArrayList<>(pacing.hasBudget(now) ? context.free() : List.of());
     free.removeIf(process -> backoff.holds(process % slots.size(), now));
@@ -241,6 +255,19 @@ public final class ClientSteering implements Generator {
       }
     }
     return new Next.Pending(pacing.retryNanos(now), this);
+  }
+
+  private Next atOwnPace(Context context) {
+    if (wanted.isOpen() || mix == Mix.BURST) {
+      work = work.update(context, Generators.turnover(elections.count()));
+    }
+    Next next = work.next(context);
+    if (next instanceof Next.Emit emit) {
+      operations++;
+      work = emit.after();
+      return emit.then(this);
+    }
+    return next instanceof Next.Pending(long retryAt, _) ? new Next.Pending(retryAt, this) : next;
   }
 
   /** Without a leader it never pauses, since only its writes may show the next one. */
@@ -365,7 +392,8 @@ public final class ClientSteering implements Generator {
           && (slot.open != null || entry.type() == EntryType.OK)) {
         unread.written(entry.key());
       }
-      if (invoked != null) {
+      // A holder's library may answer this without asking a server.
+      if (invoked != null && !(selfPaced && LockStates.WORK.contains(entry.f()))) {
         completed(slot, invoked, entry);
       }
       slot.writing = slot.open != null && !reads.contains(entry.f());
@@ -376,7 +404,7 @@ public final class ClientSteering implements Generator {
   private void completed(ClientSlot slot, Entry invoked, Entry entry) {
     boolean ok =
         entry.type() == EntryType.OK
-            || (sessions && !slot.checking && Boolean.TRUE.equals(entry.answered()));
+            || (sessions && !selfPaced && !slot.checking && Boolean.TRUE.equals(entry.answered()));
     if (slot.checking && entry.key() != null) {
       unread.answered(slot.node, entry.key(), ok, entry.value());
     }

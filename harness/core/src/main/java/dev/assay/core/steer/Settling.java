@@ -24,7 +24,7 @@ final class Settling {
     boolean claimed =
         !faulty
             || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.nodes.allAnswered());
-    if (!claimed || run.isHurried() || run.elections.count() == 0) {
+    if (!claimed || run.isHurried() || run.elections.count() == 0 || run.clients.selfPaced) {
       return () -> true;
     }
     if (faulty && run.driver.now() < run.votesDueNanos) {
@@ -73,7 +73,8 @@ final class Settling {
     boolean claimed =
         (run.limits.failoverNanos() > 0 && run.driver.now() >= run.votesDueNanos)
             || run.view.voters().stream().allMatch(reach::reachesQuorum);
-    if (!reach.hasDeadConnection() || !reach.hasQuorum() || !claimed || run.isHurried()) {
+    boolean due = reach.hasDeadConnection() && reach.hasQuorum() && claimed;
+    if (!due || run.isHurried() || run.clients.selfPaced) {
       return () -> true;
     }
     boolean each = run.clients.nodes.allAnswered() && !run.view.cluster().clientsFollowLeader();
@@ -105,6 +106,9 @@ final class Settling {
     long since = run.driver.now();
     run.clients.keys(1);
     run.view.reach().settled();
+    if (run.clients.selfPaced) {
+      return passedOn(run);
+    }
     BooleanSupplier written = written(run, run.limits.recoveryNanos());
     long enough = run.clients.wanted.acknowledged() + ENOUGH_WRITES;
     return () -> {
@@ -118,6 +122,23 @@ final class Settling {
         run.clients.mix(over || run.clients.wanted.acknowledged() < enough ? Mix.USUAL : Mix.IDLE);
       }
       return over;
+    };
+  }
+
+  /**
+   * Waits until a lock has been released and granted. If that takes too long, the checkers of
+   * leases decide whether it had to happen, and further faults must not excuse it.
+   */
+  private static BooleanSupplier passedOn(Steering run) {
+    run.clients.mix(Mix.USUAL);
+    run.clients.wanted.quota(2, run.driver.now());
+    long deadline =
+        run.driver.now() + run.limits.recoveryNanos() + 2 * run.view.clients().leaseNanos();
+    return () -> {
+      if (run.driver.now() > deadline) {
+        run.giveUp("no lock was passed on after all faults were healed", false);
+      }
+      return !run.clients.wanted.isOpen() || run.mustEnd();
     };
   }
 

@@ -46,6 +46,11 @@ final class WantedWrites {
     return quota - acknowledged;
   }
 
+  /** Whether a quota or a tail lacks writes. */
+  boolean isOpen() {
+    return missing() > 0 || tail > 0;
+  }
+
   /** The number of writes that were sent and acknowledged since the last {@link #quota}. */
   long acknowledged() {
     return acknowledged;

@@ -7,6 +7,7 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.FaultStrike;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
@@ -110,7 +111,8 @@ public record RecordedRun(
             recorded.files,
             recorded.judgement,
             watch.millis(),
-            StretchPace.of(recorded.history.entries()));
+            StretchPace.of(recorded.history.entries()),
+            RunSample.of(recorded.history.entries()));
     checked.write(recorded.history.entries(), command.apply(checked));
     return checked;
   }

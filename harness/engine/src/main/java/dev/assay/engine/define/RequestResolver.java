@@ -24,6 +24,7 @@ import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.ReplayOverrides;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
@@ -32,6 +33,8 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;
 import dev.assay.engine.backend.FittedRun;
+import dev.assay.engine.cover.CoverScope;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.SystemExtension;
@@ -134,9 +137,32 @@ final class RequestResolver {
     setup.requireReady(spec);
     String dropped = base.variety().notice(spec.cluster());
     String notice = (placed.notice() + "\n" + fitted.stretches().notice()).strip();
+    Optional<ScriptedRun> aimed = byDefault ? aimed(spec, setup, words) : Optional.empty();
     TestDefinition test =
-        setup.test(spec, words, null).withNotice((notice + "\n" + dropped).strip());
+        aimed
+            .map(it -> setup.test(it.spec(), words, it.plan()).withNotice(placed.notice()))
+            .orElseGet(
+                () -> setup.test(spec, words, null).withNotice((notice + "\n" + dropped).strip()));
     return byDefault ? test.withOmissionsReported() : test;
+  }
+
+  /**
+   * The situations for holders under the user's own lease, unless the faults' times are given. A
+   * drawn fault seldom hits a holder for long enough. Other workloads have stretches instead.
+   */
+  private Optional<ScriptedRun> aimed(RunSpec spec, TestSetup setup, List<String> words) {
+    LeaseClaims lease = setup.system().server().lease();
+    if (!lease.isClaimed() || lease.builtIn() || given.faultPolicy().paced()) {
+      return Optional.empty();
+    }
+    List<String> workloads = List.of(spec.workload());
+    SystemTraits traits = setup.traits(spec, workloads);
+    FaultKinds.Means means = setup.means(spec);
+    RunSpec place = spec.withFaultPolicy(means.usual());
+    return Optional.of(FaultKinds.expand(words, spec.nodes(), means))
+        .filter(_ -> traits.hasHolders(spec.workload()))
+        .flatMap(kinds -> new CoverScope(place, traits, workloads, kinds).sample())
+        .map(run -> run.on(place));
   }
 
   private List<Resolved> replays(ReplayComparison comparison) throws IOException {

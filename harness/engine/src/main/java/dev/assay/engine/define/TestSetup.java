@@ -1,5 +1,6 @@
 package dev.assay.engine.define;
 
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
@@ -7,6 +8,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
@@ -15,8 +17,10 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RandomPlan;
 import dev.assay.plugin.description.DescribedSystem;
@@ -156,6 +160,21 @@ public record TestSetup(
         .filter(it ->
             !it.equals(BuiltInWorkload.DELETES) || deletes(spec, system.clients().operations()))
         .toList();
+  }
+
+  /** What decides which situations these workloads can have. */
+  public SystemTraits traits(RunSpec place, List<String> names) {
+    LeaseClaims lease = system.server().lease();
+    return new SystemTraits(
+        EssentialFaults.claimed(place, means(place), lease),
+        system.claims().failoverMillis() > 0,
+        system.claims().recoveryMillis(),
+        system.clients().followsLeader(),
+        system.server().probe().reportsLeader(),
+        system.claims().powerLoss() != Claims.PowerLoss.MINORITY,
+        List.copyOf(system.server().nonVoters()),
+        lease,
+        extras(place, names));
   }
 
   /**

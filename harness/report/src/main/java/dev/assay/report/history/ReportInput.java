@@ -5,12 +5,15 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.checker.verdict.Words;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.SystemLabel;
 import dev.assay.report.text.Names;
+import dev.assay.report.text.Untested;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +72,12 @@ public record ReportInput(
   /** A sentence on the run's stretches, if it had any. */
   public Optional<String> paceText() {
     return StretchPace.of(history).map(pace -> pace.text() + ".");
+  }
+
+  /** Sentences on what a valid run has not tested. */
+  public List<String> untested() {
+    RunSample sample = verdict == Verdict.VALID ? RunSample.of(history) : RunSample.NONE;
+    return Untested.of(verdict, guarantees, sample).lines().stream().map(Words::sentence).toList();
   }
 
   /** The violated guarantees. */

@@ -38,6 +38,7 @@ public record Case(
    *
    * @param kinds the kinds of fault that were requested or proven
    * @param failedBefore whether it ran first because it was invalid in an earlier suite
+   * @param aimed whether its faults were aimed at situations
    * @param waiver why it is waived, or empty
    * @param operations the number of successful operations
    */
@@ -47,18 +48,20 @@ public record Case(
       List<String> kinds,
       long seed,
       boolean failedBefore,
+      boolean aimed,
       List<Guarantee> violations,
       String waiver,
       long millis,
       long operations) {
-    public static final Run NONE = new Run("", "", List.of(), 0, false, List.of(), "", 0, 0);
+    public static final Run NONE = new Run("", "", List.of(), 0, false, false, List.of(), "", 0, 0);
 
     public String title() {
       return workload + " on " + system;
     }
 
     String faults() {
-      return kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
+      String all = kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
+      return aimed ? "situations with " + all : all;
     }
 
     /** The anomaly classes seen, such as {@code linearizable: non-linearizable}. */

@@ -71,11 +71,8 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
         .toList();
   }
 
-  /** For the page; on a terminal, a note names these workloads. */
-  List<Row> withWorkloads() {
-    Stream<Row> workloads =
-        missing("Workloads not reached", reached.unreachedWorkloads(), goOn(), List.of());
-    return Stream.concat(workloads, all().stream()).toList();
+  private Stream<Row> workloads() {
+    return missing("Workloads not reached", reached.unreachedWorkloads(), goOn(), List.of());
   }
 
   /** What makes the search run further trials. */
@@ -157,8 +154,10 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
   }
 
   private Stream<Row> situations() {
-    return SituationRow.byJob(reached.situations()).entrySet().stream()
-        .map(it -> situations(it.getKey(), it.getValue()));
+    return Stream.concat(
+        workloads(),
+        SituationRow.byJob(reached.situations()).entrySet().stream()
+            .map(it -> situations(it.getKey(), it.getValue())));
   }
 
   private Row situations(String job, List<SituationRow> all) {
@@ -353,12 +352,6 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
             .distinct()
             .sorted()
             .toList();
-    List<String> untried =
-        ActionNames.without(reached.allowedKinds()).stream()
-            .filter(kind -> !proven.containsKey(kind) && !unproven.contains(kind))
-            .filter(kind -> !reached.stopped().activity().proven().containsKey(kind))
-            .sorted()
-            .toList();
     String proof = unproven.isEmpty() ? "" : seeProof(unproven.getFirst());
     List<String> impossible = new ArrayList<>(reached.unavailableKinds().keySet());
     // These have a row of their own.
@@ -366,7 +359,6 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
     return Stream.of(
             Stream.of(proven()),
             missing("Faults never proven", unproven, proof, givenUp()),
-            missing("Faults not tried", untried, goOn(), List.of()),
             missing("Faults not selected", unselected(), "Add them to --faults.", List.of()),
             missing("Faults not possible", impossible, "", reasons(impossible)))
         .flatMap(rows -> rows);

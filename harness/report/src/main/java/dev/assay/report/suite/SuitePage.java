@@ -52,9 +52,7 @@ public record SuitePage(SuiteTable table, Path file) {
       case VALID ->
           table.count(Status.WAIVED) == 0
               ? "all guarantees held in "
-                  + (table.count(Status.LEFT_OUT) == 0
-                      ? "every run"
-                      : "the runs that fit into the budget")
+                  + (table.count(Status.LEFT_OUT) == 0 ? "every run" : "every run with a verdict")
               : "all violations are waived";
       case UNKNOWN -> "no violation was found, but the suite is inconclusive";
     };

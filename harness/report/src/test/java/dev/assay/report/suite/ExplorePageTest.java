@@ -164,7 +164,7 @@ class ExplorePageTest {
             "Action b never succeeded; 4 failed",
             "Action c never succeeded\n Raise --time-budget",
             "Faults proven 1, of 1 kind")
-        .doesNotContain("Faults never proven", "Faults not tried");
+        .doesNotContain("Faults never proven");
     assertThat(reached.happened())
         .containsEntry("action-a", 3L)
         .containsEntry("snapshot-installation", 2L);
@@ -178,8 +178,7 @@ class ExplorePageTest {
             "Elections 1,200\nRestarts none\n Add kill to --faults.",
             "Membership changes none\n Add membership to --faults.",
             "Crash points none\n Add kill to --faults.",
-            "Faults never proven reset\n",
-            "Faults not tried delay\n");
+            "Faults never proven reset\n");
     List<Point> points =
         List.of(
             new Point("restart", "leader", "write:a", "", Map.of("kill", Status.VALID)),

@@ -170,7 +170,7 @@ final class SuitePageTest {
         "./assay run --seed 7",
         "../set-kill-reference/1/report.html",
         new Case.Run(
-            workload, "reference", List.of("kill"), 7, false, violations, waiver, 1_000, 10),
+            workload, "reference", List.of("kill"), 7, false, false, violations, waiver, 1_000, 10),
         List.of());
   }
 

@@ -3,13 +3,13 @@ package dev.assay.search.protocol;
 import dev.assay.batch.Shard;
 import dev.assay.batch.cover.CoverPlanner;
 import dev.assay.batch.cover.CoverResult;
-import dev.assay.batch.cover.CoverRun;
-import dev.assay.batch.cover.CoverScope;
 import dev.assay.batch.cover.Missing;
-import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.cover.CoverScope;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
 import dev.assay.search.trial.Generator;
@@ -99,18 +99,20 @@ public final class CoveringTrials implements Generator {
     return Job.covering(trial, run.aims());
   }
 
-  /** Whether a trial is aimed at pairs, or at the less common kinds of fault. */
+  /** Whether a trial is aimed at situations that are neither required nor of holders. */
   public boolean isFurther(Job job) {
-    return planner.coverage.rows().stream()
-        .filter(row -> row.tier() == Tier.KIND || row.tier() == Tier.PAIR)
-        .anyMatch(row -> job.situations().contains(row.situation().id()));
+    return !target.scope().traits().hasHolders(job.trial().workload())
+        && planner.coverage.rows().stream()
+            .filter(row -> row.tier() != Tier.REQUIRED)
+            .anyMatch(row -> job.situations().contains(row.situation().id()));
   }
 
   private int attempts(String workload) {
     return attempts.getOrDefault(workload, 0);
   }
 
-  private List<String> untested() {
+  /** The workloads that no trial with a verdict has run. */
+  public List<String> untested() {
     return target.workloads().stream().filter(it -> !tested.contains(it)).toList();
   }
 

@@ -1,9 +1,8 @@
 package dev.assay.search.trial;
 
-import dev.assay.batch.cover.SystemTraits;
-import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.cover.SystemTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
@@ -36,22 +35,9 @@ public record Scope(
    *
    * @param largestValue the size of the values that they can handle, for the nodes' settings
    * @param unselected the workloads that they support, but the description's defaults omit
-   * @param extras the workloads' extras that they can perform
-   * @param lease the claims on their leases
    */
-  public record Clients(
-      ToIntFunction<Map<String, String>> largestValue,
-      List<String> unselected,
-      List<String> extras,
-      LeaseClaims lease) {
-    public static final Clients PLAIN = new Clients(_ -> 0, List.of(), List.of());
-
-    public Clients(
-        ToIntFunction<Map<String, String>> largestValue,
-        List<String> unselected,
-        List<String> extras) {
-      this(largestValue, unselected, extras, LeaseClaims.NONE);
-    }
+  public record Clients(ToIntFunction<Map<String, String>> largestValue, List<String> unselected) {
+    public static final Clients PLAIN = new Clients(_ -> 0, List.of());
   }
 
   /** How {@link Hostings} divide a search. */

@@ -1,6 +1,5 @@
 package dev.assay.search.trial;
 
-import dev.assay.batch.cover.SystemTraits;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.run.RunSpec;
@@ -13,6 +12,7 @@ import dev.assay.engine.StretchDecision;
 import dev.assay.engine.StretchDecision.Origin;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -97,7 +97,7 @@ public record Target(
     for (String workload : workloads) {
       setup.requireReady(place.withWorkload(workload));
     }
-    SystemTraits traits = SystemTraits.of(setup, place, workloads);
+    SystemTraits traits = setup.traits(place, workloads);
     LeaseClaims lease = traits.lease();
     AllowedFaults allowed = AllowedFaults.of(faults, place.nodes(), setup.means(place), lease);
     return new Target(
@@ -110,7 +110,7 @@ public record Target(
         Scope.of(
             system,
             allowed.unavailable(),
-            new Scope.Clients(system.clients()::largestValue, unselected, traits.extras(), lease),
+            new Scope.Clients(system.clients()::largestValue, unselected),
             traits));
   }
 
@@ -249,7 +249,7 @@ public record Target(
   /** The extras of a workload that the clients can perform. */
   public List<String> extras(String workload) {
     return catalog.named(workload) instanceof BuiltInWorkload ours
-        ? ours.with(scope.clients().extras()).chosen()
+        ? ours.with(scope.traits().extras()).chosen()
         : List.of();
   }
 
@@ -295,10 +295,6 @@ public record Target(
 
   /** Which stretches a workload can have here, or why it can have none. */
   public StretchDecision stretches(String workload) {
-    if (locks(workload) && lease().isClaimed() && !lease().builtIn()) {
-      // A stretch has no resident clients, and so could not honour the claims on their leases.
-      return new StretchDecision(List.of(), "the trials of leases take their place", false);
-    }
     Backend hosting = Backends.named(place.cluster());
     return StretchDecision.of(Origin.SEARCH, hosting, catalog.named(workload), place, kinds);
   }
@@ -316,7 +312,7 @@ public record Target(
   }
 
   public LeaseClaims lease() {
-    return scope.clients().lease();
+    return scope.traits().lease();
   }
 
   /** Whether the clients of this workload hold locks or lead. */

@@ -111,7 +111,10 @@ final class WireLinks implements FaultyLinks, Traffic {
       }
       case LOSS -> new LinkTrouble.Loss(LinkFaults.percent(fault));
       case BANDWIDTH -> new LinkTrouble.Bandwidth(LinkFaults.rate(fault));
-      case DATAGRAMS -> new LinkTrouble.Overtake(true);
+      case DATAGRAMS ->
+          Boolean.TRUE.equals(fault.parameters().get(Traffic.COPIES))
+              ? new LinkTrouble.Repeat()
+              : new LinkTrouble.Overtake(true);
       default -> {
         if (!LinkHolds.knows(fault)) {
           yield new LinkTrouble.Cut();

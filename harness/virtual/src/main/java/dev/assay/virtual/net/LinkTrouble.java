@@ -14,6 +14,9 @@ public sealed interface LinkTrouble {
    */
   record Overtake(boolean datagramsOnly) implements LinkTrouble {}
 
+  /** Lets every datagram pass, and delivers copies of them in their order when it ends. */
+  record Repeat() implements LinkTrouble {}
+
   record Delay(long nanos, long jitterNanos) implements LinkTrouble {}
 
   /** Drops datagrams, and makes connections retransmit. */

@@ -256,13 +256,15 @@ public final class Wire {
     }
     for (Active active : troubles.values()) {
       boolean overtakes = active.trouble instanceof LinkTrouble.Overtake;
-      if (active.trouble instanceof LinkTrouble.Hold || (overtakes && (test || happens(50)))) {
+      boolean holds = active.trouble instanceof LinkTrouble.Hold;
+      boolean repeats = active.trouble instanceof LinkTrouble.Repeat;
+      if (holds || repeats || (overtakes && (test || happens(50)))) {
         boolean fits = active.datagrams.size() < MOST_KEPT;
         active.tests += fits && test ? 1 : 0;
         if (fits) {
           active.datagrams.add(() -> pass(arrival, test, fate));
         }
-        if (!overtakes || test || (fits && happens(50))) {
+        if (holds || test || (overtakes && fits && happens(50))) {
           active.dropped += fits ? 0 : 1;
           fate.accept(fits ? Fate.KEPT : Fate.DROPPED);
           return;

@@ -114,6 +114,16 @@ class WireTest {
   }
 
   @Test
+  void repeatedDatagramsArriveAtOnceAndAgainAtTheHeal() {
+    wire.begin(1, new LinkTrouble.Repeat());
+    sendDatagrams(100);
+    List<Byte> first = datagrams();
+    assertThat(first).hasSize(100);
+    assertThat(wire.end(1).duplicated()).isEqualTo(100);
+    assertThat(datagrams()).containsExactlyElementsOf(first);
+  }
+
+  @Test
   void lossAndJitterNeverReorderAConnection() {
     List<StreamSocket> ends = connection();
     wire.begin(1, new LinkTrouble.Loss(30));

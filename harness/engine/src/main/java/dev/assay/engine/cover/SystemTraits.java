@@ -1,12 +1,7 @@
-package dev.assay.batch.cover;
+package dev.assay.engine.cover;
 
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.situation.WorkloadJob;
-import dev.assay.core.run.RunSpec;
-import dev.assay.core.system.Claims;
-import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.define.TestSetup;
-import dev.assay.nemesis.EssentialFaults;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.util.List;
@@ -15,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * What decides which situations a system can have.
  *
- * @param claimed see {@link EssentialFaults#claimed}
+ * @param claimed see {@link dev.assay.nemesis.EssentialFaults#claimed}
  * @param failover whether a majority is claimed to serve without the others
  * @param namesLeader whether its nodes report which of them leads
  * @param blackouts whether all nodes may lose power at once
@@ -36,27 +31,12 @@ public record SystemTraits(
       new SystemTraits(
           List.of(), true, 20_000, false, true, true, List.of(), LeaseClaims.NONE, List.of());
 
-  public static SystemTraits of(TestSetup setup, RunSpec place, List<String> workloads) {
-    SystemDefinition system = setup.system();
-    LeaseClaims lease = system.server().lease();
-    return new SystemTraits(
-        EssentialFaults.claimed(place, setup.means(place), lease),
-        system.claims().failoverMillis() > 0,
-        system.claims().recoveryMillis(),
-        system.clients().followsLeader(),
-        system.server().probe().reportsLeader(),
-        system.claims().powerLoss() != Claims.PowerLoss.MINORITY,
-        List.copyOf(system.server().nonVoters()),
-        lease,
-        setup.extras(place, workloads));
-  }
-
   /** Whether the clients of this workload can be resident, so that faults can hit them. */
   public boolean hasResidents(String workload) {
     return lease.isClaimed() && (!lease.builtIn() || Workloads.offersLeases(workload));
   }
 
-  boolean hasHolders(String workload) {
+  public boolean hasHolders(String workload) {
     return hasResidents(workload) && WorkloadJob.hasHolders(workload);
   }
 

@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.steer;
 
 import dev.assay.core.spi.Workload;
 

@@ -1,4 +1,4 @@
-package dev.assay.batch.cover;
+package dev.assay.engine.cover;
 
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.Situation.Length;
@@ -17,6 +17,7 @@ import dev.assay.core.plan.Serving;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.QualifiedName;
+import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,60 +42,107 @@ final class SituationSteps {
   /** The clients work for this long before the first step, and after the last. */
   private static final long LEAD_MILLIS = 200;
 
+  /** About how long a failover and the recovery from it take. */
+  private static final long FAILOVER_MILLIS = 3_000;
+
   private static final long MILLI = 1_000_000;
   private static final long STEP_MILLIS = PlanCodec.STEP_NANOS / MILLI;
 
   private final CoverScope scope;
-  private final String workload;
   private final RandomGenerator random;
-  private final List<Row> rows = new ArrayList<>();
+  private final int locks;
   private final SortedMap<Integer, PlannedFault> healed = new TreeMap<>();
   private long clockMillis = LEAD_MILLIS;
   private int begun;
   private int deposals;
+  private long waitMillis;
 
-  SituationSteps(CoverScope scope, String workload, RandomGenerator random) {
+  private SituationSteps(CoverScope scope, String workload, int clients, RandomGenerator random) {
     this.scope = scope;
-    this.workload = workload;
+    this.locks = Workloads.of(workload).map(it -> it.locks(clients)).orElse(1);
     this.random = random;
   }
 
-  /** Returns the run of all situations so far. */
-  CoverRun add(Row row) {
-    rows.add(row);
+  /** The run of these rows. Those that hit a client come first, on all locks at once. */
+  static CoverRun run(
+      CoverScope scope, String workload, int clients, List<Row> rows, RandomGenerator random) {
+    var steps = new SituationSteps(scope, workload, clients, random);
+    List<Row> together = new ArrayList<>();
+    for (Row row : rows.stream().filter(SituationSteps::needsOnlyOneLock).toList()) {
+      together.add(row);
+      // A short fault cannot wait for the next client.
+      if (together.size() == steps.locks || row.situation().length() == Length.SHORT) {
+        steps.atOnce(together);
+        together.clear();
+      }
+    }
+    steps.atOnce(together);
+    rows.stream().filter(row -> !needsOnlyOneLock(row)).forEach(steps::add);
+    return new CoverRun(
+        scope,
+        workload,
+        clients,
+        List.copyOf(rows),
+        List.copyOf(steps.healed.values()),
+        steps.clockMillis + LEAD_MILLIS,
+        steps.waitMillis);
+  }
+
+  private static boolean needsOnlyOneLock(Row row) {
+    Situation situation = row.situation();
+    return situation.hitsClient() && situation.who() != Who.CLIENT && situation.beneath().isEmpty();
+  }
+
+  /** The last fault is healed first, because a heal waits for the latest fault's consequence. */
+  private void atOnce(List<Row> rows) {
+    List<PlannedFault> faults = new ArrayList<>();
+    for (Row row : rows) {
+      faults.add(faults.isEmpty() ? begin(row) : begin(row, Consequence.RECOVER));
+    }
+    if (!rows.isEmpty()) {
+      last(rows.getLast());
+      faults.reversed().forEach(this::heal);
+    }
+  }
+
+  private void add(Row row) {
     switch (row.situation().beneath()) {
       case "" -> single(row);
       case Situation.RECOVERY -> {
-        single(deposal(row), Serving.REJOIN);
+        single(removal(row, Place.LEADER), Serving.REJOIN);
         single(row, Consequence.RECOVER, Amid.NAME);
       }
       case Situation.RETURN -> {
         // Among the first leader and these successors, some node leads twice.
         for (; deposals < scope.place().nodes(); deposals++) {
-          single(deposal(row));
+          single(removal(row, Place.LEADER));
         }
         single(row);
       }
+      case Situation.LAG -> handOver(removal(row, Place.FOLLOWER), row);
+      case Situation.SUCCESSION -> handOver(removal(row, Place.LEADER), row);
       default -> {
         PlannedFault lasting = beneath(FaultKind.named(row.firstKind()));
         single(row);
         heal(lasting);
       }
     }
-    return new CoverRun(
-        scope,
-        workload,
-        List.copyOf(rows),
-        List.copyOf(healed.values()),
-        clockMillis + LEAD_MILLIS);
   }
 
-  /** The first fault of a pair removes the leader until it has a successor. */
-  private static Row deposal(Row pair) {
+  /** The first node stays out until the others have written, and the leader is removed. */
+  private void handOver(Row first, Row second) {
+    PlannedFault earlier = begin(first, Consequence.OUTLAST);
+    last(first);
+    PlannedFault later = begin(second);
+    heal(earlier);
+    end(second, later);
+  }
+
+  /** The first fault of a pair removes a node until the others have written. */
+  private static Row removal(Row pair, Place place) {
     String kind = pair.firstKind();
     return new Row(
-        new Situation(
-            pair.situation().job(), Who.CLIENT, Place.LEADER, Reach.OWN, kind, Length.LONG, ""),
+        new Situation(pair.situation().job(), Who.CLIENT, place, Reach.OWN, kind, Length.LONG, ""),
         pair.tier(),
         kind);
   }
@@ -108,8 +156,12 @@ final class SituationSteps {
         : fault.with(Amid.NAME, new Amid(Who.CLIENT, place).text());
   }
 
-  /** {@code skipped} names the waits that the fault does without. */
   private void single(Row row, String... skipped) {
+    end(row, begin(row, skipped));
+  }
+
+  /** {@code skipped} names the waits that the fault does without. */
+  private PlannedFault begin(Row row, String... skipped) {
     Situation situation = row.situation();
     FaultKind kind = FaultKind.named(row.kind());
     boolean outlasts = situation.length() == Length.LONG;
@@ -124,16 +176,29 @@ final class SituationSteps {
       parameters.put(Consequence.OUTLAST, patienceMillis());
     }
     // A restart that may have lost data is complete before the next fault comes.
-    boolean restarts =
-        kind.has(FaultKind.Trait.RESTARTS) && QualifiedName.isUnqualified(row.kind());
-    if (restarts) {
+    if (restarts(row)) {
       parameters.put(Serving.REJOIN, scope.place().nodeNames());
     }
     parameters.keySet().removeAll(List.of(skipped));
-    PlannedFault fault = inject(row.kind(), parameters);
-    clockMillis += leastMillis(situation, kind);
+    return inject(row.kind(), parameters);
+  }
+
+  private static boolean restarts(Row row) {
+    return FaultKind.named(row.kind()).has(FaultKind.Trait.RESTARTS)
+        && QualifiedName.isUnqualified(row.kind());
+  }
+
+  /** Lets the time pass for which the row's fault lasts at least. */
+  private void last(Row row) {
+    clockMillis += leastMillis(row.situation(), FaultKind.named(row.kind()));
+    waitMillis += row.situation().hitsClient() ? lease() : FAILOVER_MILLIS;
+    waitMillis += row.situation().isOfLease() ? lease() : 0;
+  }
+
+  private void end(Row row, PlannedFault fault) {
+    last(row);
     heal(fault);
-    clockMillis += restarts && !scope.keepsData() ? REFILL_MILLIS : 0;
+    clockMillis += restarts(row) && !scope.keepsData() ? REFILL_MILLIS : 0;
   }
 
   private PlannedFault inject(String kind, Map<String, Object> parameters) {
