@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.ephemeral.EphemeralChecker;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.core.spi.Client;
@@ -46,7 +47,12 @@ record Notices(NodePaths paths) {
               Maps.fields(
                   STATE, "connected", SESSION, session, TIMEOUT, timeoutMillis, "node", node));
       case Notice.Disconnected(String session) -> state("disconnected", session);
-      case Notice.Expired(String session) -> state(EXPIRED, session);
+      case Notice.Expired(String session, long millis) when millis >= 0 ->
+          new Client.Notice(
+              SESSION,
+              null,
+              Maps.fields(STATE, EXPIRED, SESSION, session, EphemeralChecker.RENEWED, millis));
+      case Notice.Expired(String session, _) -> state(EXPIRED, session);
       case Notice.GivenUp(String session) -> state(GIVEN_UP, session);
     };
   }

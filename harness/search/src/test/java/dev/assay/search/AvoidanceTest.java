@@ -112,7 +112,7 @@ class AvoidanceTest {
   void theWorkloadWithTheHighestPriorityIsNotOmittedInsteadOfKills() {
     List<String> workloads = List.of("register", "revisions", "set");
     var etcd =
-        new Target(
+        Searches.plain(
             target.place(), workloads, target.kinds(), true, target.states(), target.catalog());
     exitsAfter("revisions", FaultKind.KILL);
     assertThat(new Avoidance(etcd, findings).next(List.of(), random))

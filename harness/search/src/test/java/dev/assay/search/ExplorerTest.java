@@ -293,7 +293,7 @@ class ExplorerTest {
     Target all = Searches.virtual();
     List<String> kinds = List.of("partition", "pause");
     search.target =
-        new Target(all.place(), all.workloads(), kinds, true, all.states(), all.catalog());
+        Searches.plain(all.place(), all.workloads(), kinds, true, all.states(), all.catalog());
     SearchSummary table = search.run(ofMinutes(3));
     assertThat(table.overall()).isEqualTo(Verdict.VALID);
     assertThat(table.notes()).anyMatch(note -> note.contains("--faults excludes kill"));

@@ -27,7 +27,7 @@ class GeneratedSchedulesTest {
   void noTrialGetsANoticeNorDoesWhatShrinkingLeavesOfIt(String cluster, int nodes) {
     Target usual = Searches.target(nodes, true);
     Target target =
-        new Target(
+        Searches.plain(
             usual.place().withCluster(cluster),
             usual.workloads(),
             Stream.concat(usual.kinds().stream(), Stream.of("action-compact")).toList(),

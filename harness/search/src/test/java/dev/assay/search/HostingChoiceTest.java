@@ -118,7 +118,7 @@ final class HostingChoiceTest {
   void jvmsThatStartSlowlyKeepTheirShortTrialsOnVirtualTimeWithTheArchive() {
     Target any = Searches.virtual();
     Target jvms =
-        new Target(
+        Searches.plain(
             any.place().withSystem("zookeeper"),
             any.workloads(),
             any.kinds(),

@@ -43,7 +43,7 @@ final class LeaseTrialsTest {
     List<String> kinds = new ArrayList<>(usual.kinds());
     Stream.of(FaultKind.values()).filter(FaultKind::hitsClient).forEach(it -> kinds.add(it.word()));
     kinds.add("action-compact");
-    Scope plain = Scope.usual();
+    Scope plain = Searches.plainScope();
     return new Target(
         usual.place().withCluster(cluster),
         List.of("lock", "election", "register"),
@@ -60,7 +60,7 @@ final class LeaseTrialsTest {
             plain.sharing(),
             Map::of,
             plain.nonVoters(),
-            Scope.Clients.PLAIN,
+            Searches.PLAIN_CLIENTS,
             Searches.traits(lease)));
   }
 

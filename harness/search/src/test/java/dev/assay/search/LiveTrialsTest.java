@@ -58,7 +58,8 @@ class LiveTrialsTest {
     Target usual = Searches.target(3, true);
     List<String> kinds = List.of("action-compact", "disk-slow", "kill");
     Target target =
-        new Target(usual.place(), usual.workloads(), kinds, true, usual.states(), usual.catalog());
+        Searches.plain(
+            usual.place(), usual.workloads(), kinds, true, usual.states(), usual.catalog());
     assertThat(search(target, new Shard(1, 1), 60))
         .filteredOn(
             job -> job.aim() != null && job.aim().point().phase().equals("the action compact"))
@@ -275,7 +276,8 @@ class LiveTrialsTest {
     Target usual = Searches.target(3, true);
     List<String> workloads = List.of("set", "lock", "register", "ephemeral");
     Target target =
-        new Target(usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
+        Searches.plain(
+            usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
     List<Trial> first =
         search(target, new Shard(1, 1), 150).stream()
             .filter(job -> job.purpose() == Purpose.MIX)
@@ -293,7 +295,8 @@ class LiveTrialsTest {
     Target usual = Searches.target(3, true);
     List<String> workloads = List.of("set", "register", "watch-persistent");
     Target target =
-        new Target(usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
+        Searches.plain(
+            usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
     assertThat(search(target, new Shard(1, 1), 150))
         .filteredOn(job -> job.purpose() == Purpose.MIX)
         .extracting(job -> job.trial().workload())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.batch.Shard;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.disk.DiskPlayback.Call;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.search.crash.Scenarios;
 import dev.assay.search.trial.Feedback;
 import dev.assay.search.trial.Job;
@@ -113,8 +114,8 @@ final class ScopeTest {
                 Scope.Sharing.NONE,
                 Map::of,
                 new NonVoters(),
-                Scope.Clients.PLAIN,
-                Scope.usual().traits()));
+                Searches.PLAIN_CLIENTS,
+                SystemTraits.USUAL));
     assertThat(
             search(claiming, 300, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
@@ -139,7 +140,7 @@ final class ScopeTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            Scope.Clients.PLAIN,
+            Searches.PLAIN_CLIENTS,
             Searches.traits(LeaseClaims.NONE, "deletes"));
     Target able =
         new Target(

@@ -16,10 +16,12 @@ import dev.assay.search.trial.CrashPoint;
 import dev.assay.search.trial.Feedback;
 import dev.assay.search.trial.Generator;
 import dev.assay.search.trial.Job;
+import dev.assay.search.trial.NonVoters;
 import dev.assay.search.trial.Omission;
 import dev.assay.search.trial.Outcome;
 import dev.assay.search.trial.Phases;
 import dev.assay.search.trial.Purpose;
+import dev.assay.search.trial.Scope;
 import dev.assay.search.trial.StateSupport;
 import dev.assay.search.trial.Target;
 import dev.assay.search.trial.Trace;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 
 /** Targets and outcomes without a server. */
 final class Searches {
+  static final Scope.Clients PLAIN_CLIENTS = new Scope.Clients(_ -> 0, List.of());
+
   /** The faults that virtual time lacks. */
   static final List<String> REAL_ONLY = List.of("bit-flip", "truncate", "cpu", "memory");
 
@@ -49,7 +53,7 @@ final class Searches {
                 .toList());
     FaultPolicy policy = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, keepsData);
     RunSpec place = RunRequest.DEFAULTS.withNodes(nodes).withFaultPolicy(policy);
-    return new Target(
+    return plain(
         place,
         List.of("register", "set", "lock"),
         kinds,
@@ -58,17 +62,42 @@ final class Searches {
         new WorkloadCatalog(List.of()));
   }
 
-  /** Three nodes on virtual time, which lacks some faults. */
+  /** A system that claims and names nothing. */
+  static Target plain(
+      RunSpec place,
+      List<String> workloads,
+      List<String> kinds,
+      boolean namesLeader,
+      StateSupport states,
+      WorkloadCatalog catalog) {
+    return new Target(place, workloads, kinds, namesLeader, states, catalog, plainScope());
+  }
+
+  static Scope plainScope() {
+    return new Scope(
+        false,
+        0,
+        false,
+        true,
+        Map.of(),
+        Scope.Sharing.NONE,
+        Map::of,
+        new NonVoters(),
+        PLAIN_CLIENTS,
+        SystemTraits.USUAL);
+  }
+
   static SystemTraits traits(LeaseClaims lease, String... extras) {
     return new SystemTraits(
         List.of(), true, 20_000, false, true, true, List.of(), lease, List.of(extras));
   }
 
+  /** Three nodes on virtual time, which lacks some faults. */
   static Target virtual() {
     Target real = target(3, true);
     List<String> kinds = new ArrayList<>(real.kinds());
     kinds.removeAll(REAL_ONLY);
-    return new Target(
+    return plain(
         real.place().withCluster("virtual"),
         real.workloads(),
         kinds,

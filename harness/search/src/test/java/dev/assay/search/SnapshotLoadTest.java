@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.batch.Shard;
 import dev.assay.core.run.Variety;
+import dev.assay.engine.cover.SystemTraits;
 import dev.assay.report.suite.Activity;
 import dev.assay.search.protocol.SnapshotTrials;
 import dev.assay.search.trial.Job;
@@ -39,7 +40,7 @@ class SnapshotLoadTest {
             Map::of,
             new NonVoters(),
             new Scope.Clients(_ -> largestValue, List.of()),
-            Scope.usual().traits());
+            SystemTraits.USUAL);
     var target =
         new Target(
             usual.place(),

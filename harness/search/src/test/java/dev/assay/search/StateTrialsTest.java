@@ -35,7 +35,7 @@ final class StateTrialsTest {
 
   static Target target() {
     Target live = Searches.target(3, true);
-    return new Target(
+    return Searches.plain(
         live.place(),
         live.workloads(),
         live.kinds(),

@@ -45,7 +45,7 @@ class TargetTest {
     Target usual = Searches.target(3, true);
     WorkloadCatalog catalog = new WorkloadCatalog(List.of(own));
     StateSupport states = new StateSupport("", true);
-    return new Target(
+    return Searches.plain(
         usual.place(), catalog.withOwn(List.of()), usual.kinds(), true, states, catalog);
   }
 

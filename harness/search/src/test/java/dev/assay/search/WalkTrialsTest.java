@@ -114,7 +114,7 @@ final class WalkTrialsTest {
       List<String> kinds =
           List.of("kill", "pause", "partition-one", "dead-connection", "hold-thread", "clock-jump");
       Target target =
-          new Target(place, TARGET.workloads(), kinds, true, TARGET.states(), TARGET.catalog());
+          Searches.plain(place, TARGET.workloads(), kinds, true, TARGET.states(), TARGET.catalog());
       WalkTrials source = new WalkTrials(Purpose.WALKS, target, WHOLE, new UnprovenFaults());
       assertThat(List.of(next(source), next(source)))
           .as("seed %d", seed)
@@ -134,7 +134,8 @@ final class WalkTrialsTest {
       allowed.add("kill");
       RunSpec place = TARGET.place().withNodes(nodes).withSeed(seed);
       Target target =
-          new Target(place, TARGET.workloads(), allowed, true, TARGET.states(), TARGET.catalog());
+          Searches.plain(
+              place, TARGET.workloads(), allowed, true, TARGET.states(), TARGET.catalog());
       WalkTrials source = new WalkTrials(Purpose.WALKS, target, WHOLE, new UnprovenFaults());
       for (int drawn = 0; drawn < 5; drawn++) {
         Job job = next(source);

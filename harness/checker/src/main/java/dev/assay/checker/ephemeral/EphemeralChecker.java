@@ -11,6 +11,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Time grows with the length of the history and of its lists, memory with the number of nodes.
  */
 public final class EphemeralChecker implements Checker {
+  /** The field of an {@code expired} event with the age of the last acknowledged renewal. */
+  public static final String RENEWED = "renewedMillis";
+
   private static final double EARLY = 0.7;
 
   /** Estimated memory per node and per operation. */
@@ -187,17 +192,25 @@ public final class EphemeralChecker implements Checker {
 
     private void expired(Entry event, Map<String, OperationRecord> last) {
       String session = SessionLives.named(event);
+      if (session != null && Events.fields(event).get(RENEWED) instanceof Long millis) {
+        SessionLife life = lives.of(session);
+        timed(life, millis, event, () -> explain.expiredAfterRenewal(life, millis, event));
+        return;
+      }
       OperationRecord own = session == null ? null : last.get(session);
       if (own == null || session == null || own.invoke().time() < 0) {
         return;
       }
       SessionLife life = lives.of(session);
       double passedMillis = (event.time() - own.invoke().time()) / 1e6;
+      timed(life, passedMillis, event, () -> explain.expiredEarly(life, own, event));
+    }
+
+    private void timed(SessionLife life, double millis, Entry event, Supplier<Explanation> why) {
       if (life.timeoutMillis >= 0) {
         expiries++;
-        if (passedMillis < EARLY * life.timeoutMillis) {
-          tally.violation(
-              "expired-early", event.index(), () -> explain.expiredEarly(life, own, event));
+        if (millis < EARLY * life.timeoutMillis) {
+          tally.violation("expired-early", event.index(), why);
         }
       }
     }

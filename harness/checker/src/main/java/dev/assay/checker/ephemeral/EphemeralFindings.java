@@ -112,6 +112,20 @@ record EphemeralFindings(Terms terms) {
         .broken(expired, "the session expired after %d ms", millis);
   }
 
+  Explanation expiredAfterRenewal(SessionLife life, long millis, Entry expired) {
+    return Explanation.of(
+            "session %s expired only %d ms after a successful renewal, but its timeout is %d ms",
+            life.name, millis, life.timeoutMillis)
+        .then(
+            "A server acknowledged a renewal of session %s, and so promised it another %d ms.",
+            life.name, life.timeoutMillis)
+        .then(
+            "However, the client learned at %s, %d ms after it had sent that renewal, that the"
+                + " session had expired.",
+            expired.moment(), millis)
+        .broken(expired, "the session expired after %d ms", millis);
+  }
+
   /** Begins an explanation with a node and its owner. */
   private Explanation owned(Node node, String sentence, String list, @Nullable String more) {
     OperationRecord own = node.own();

@@ -37,7 +37,8 @@
  *       than twice the session timeout plus 3 s after both its client's end and the {@code serving}
  *       event. Clients of the main phase are gone by the {@code healed} event at the latest.
  *   <li>{@code expired-early}: a session was reported expired less than 0.7 times its timeout after
- *       it invoked an {@code own} that was acknowledged.
+ *       it invoked an {@code own} that was acknowledged. If only explicit renewals prolong it, as
+ *       in etcd, the event's {@code renewedMillis} counts instead.
  * </ul>
  *
  * <p>Only {@code expired-early} and the final-phase deadline use a clock; their factors allow for

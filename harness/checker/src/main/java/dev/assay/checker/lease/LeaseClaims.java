@@ -58,6 +58,11 @@ public record LeaseClaims(
     return new LeaseClaims(millis, UNSTATED, false, false, false);
   }
 
+  /** The length of the lease, or else the timeout of a built-in client's session. */
+  public long nanosOrOfSession() {
+    return (isClaimed() ? this : OF_SESSIONS).nanos();
+  }
+
   public boolean isClaimed() {
     return millis > 0;
   }

@@ -128,10 +128,10 @@ final class Episode {
     if (!isOfLease(victim)) {
       return written && now >= revealedNanos;
     }
-    long lease = run.lease().nanos();
+    long lease = run.lease().nanosOrOfSession();
     long lasted = now - sinceNanos;
     Hold hold = victim.part().hold();
-    if (strike.needsSuccessor() && !written && !elected) {
+    if ((strike.needsSuccessor() && !written && !elected) || strike.delayNanos() < lease) {
       return false;
     }
     if (hold == null || !strike.removes() || strike.hitsAll()) {
@@ -142,7 +142,9 @@ final class Episode {
   }
 
   private boolean isOfLease(Victim victim) {
-    return victim.part().who() != Who.CLIENT || strike.kind().hitsClient();
+    return victim.part().who() != Who.CLIENT
+        || strike.kind().hitsClient()
+        || Situation.stallsSessions(run.job(), strike.fault());
   }
 
   /** A paused holder can show what it believes only after the heal. */

@@ -152,7 +152,12 @@ public record Situation(
 
   /** Whether its length is measured in leases. */
   public boolean isOfLease() {
-    return who != Who.CLIENT || hitsClient();
+    return who != Who.CLIENT || hitsClient() || stallsSessions(job, fault);
+  }
+
+  /** A leader whose disk stalls may go on counting the sessions' timeouts without knowing more. */
+  static boolean stallsSessions(WorkloadJob job, String fault) {
+    return job == WorkloadJob.SESSIONS && fault.equals(FaultKind.DISK_SLOW.word());
   }
 
   /**

@@ -167,6 +167,9 @@ public final class SituationTable {
         add(Tier.REQUIRED, use.job, who, leader, Reach.OWN, kind.word(), length);
       }
     }
+    if (use.job == WorkloadJob.SESSIONS && !use.holders && subject.ranked) {
+      add(Tier.REQUIRED, use.job, who, leader, Reach.OWN, FaultKind.DISK_SLOW.word(), Length.LONG);
+    }
     boolean onlyResident = use.resident && subject.uses.stream().noneMatch(Use::holders);
     if (use.holders || (onlyResident && isFirst(use))) {
       for (FaultKind kind : CLIENT_REMOVALS) {

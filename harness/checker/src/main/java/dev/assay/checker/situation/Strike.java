@@ -17,6 +17,7 @@ import java.util.List;
  * @param nodes those of the main group; for a partition, those that it leaves without a majority
  * @param hitsAll whether it has stopped every node
  * @param needsSuccessor whether it has removed the leader of a majority that must fail over
+ * @param delayNanos how long it holds each sync or reply back; unlimited for other kinds
  */
 record Strike(
     FaultKind kind,
@@ -24,7 +25,8 @@ record Strike(
     List<String> nodes,
     List<Victim> victims,
     boolean hitsAll,
-    boolean needsSuccessor) {
+    boolean needsSuccessor,
+    long delayNanos) {
   /** A write that was acknowledged this recently may have reached no disk yet. */
   private static final long RIGHT_AFTER_NANOS = 100_000_000;
 
@@ -42,7 +44,7 @@ record Strike(
     FaultKind kind = FaultKind.named(proof.f());
     String fault = Situation.faultOf(proof.f());
     if (kind.hitsClient()) {
-      return new Strike(kind, fault, List.of(), ofClients(onset), false, false);
+      return new Strike(kind, fault, List.of(), ofClients(onset), false, false, delay(kind, onset));
     }
     List<String> nodes =
         fault.equals(FaultKind.PARTITION.word())
@@ -65,7 +67,17 @@ record Strike(
     if (hitsAll && kind.effect() == FaultKind.Effect.STOPS) {
       victims.addAll(ofAll(onset));
     }
-    return new Strike(kind, fault, nodes, victims, hitsAll, successor);
+    return new Strike(kind, fault, nodes, victims, hitsAll, successor, delay(kind, onset));
+  }
+
+  private static long delay(FaultKind kind, Onset onset) {
+    if (kind != FaultKind.DISK_SLOW && kind != FaultKind.CLIENT_DELAY) {
+      return Long.MAX_VALUE;
+    }
+    String name = kind == FaultKind.DISK_SLOW ? "syncMillis" : "delayMillis";
+    return Events.fields(onset.invocation).get(name) instanceof Long millis
+        ? millis * 1_000_000
+        : 0;
   }
 
   /** Whether its nodes or clients take no part in the service while it lasts. */

@@ -290,6 +290,20 @@ class EphemeralCheckerTest {
   }
 
   @Test
+  void whereSessionsAreRenewedExplicitlyOnlyTheLastRenewalCounts() {
+    String table =
+        """
+        @10   1 0xa event  session - {'state':'connected','session':'0xa','timeoutMillis':2000}
+        @1000 1 0xa invoke own     - 'a'
+        @1100 1 0xa ok     own     - 'a'
+        @%d   1 0xc event  session - {'state':'expired','session':'0xa','renewedMillis':%d}
+        """;
+    assertThat(judge(GOOD + table.formatted(9_000, 1_399)).anomaly()).isEqualTo("expired-early");
+    expectValid(table.formatted(9_000, 1_400));
+    expectValid(table.formatted(2_020, 2_010));
+  }
+
+  @Test
   void isUnknownIfNoNodeHadToBePresentOrAbsent() {
     assertThat(judge("").verdict()).isEqualTo(Verdict.UNKNOWN);
     Guarantee nobodyLives =

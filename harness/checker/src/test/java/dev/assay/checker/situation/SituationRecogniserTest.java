@@ -131,6 +131,18 @@ final class SituationRecogniserTest {
     assertThat(story.live().find(Who.WAITER, Place.ANY, story.entries.getLast())).isPresent();
   }
 
+  @ParameterizedTest
+  @CsvSource({"4000, 6000, long", "3999, 6000, any", "8000, 5000, any"})
+  void aSlowDiskOutlastsSessionsOnlyIfOneSyncDoes(long syncMillis, long millis, String length) {
+    Story story = Story.of("ephemeral", "own", "list").ok(0, "list", "g");
+    story.inject(
+        "disk-slow",
+        Map.of("syncMillis", syncMillis),
+        Map.of("nodes", List.of("n1"), "proven", true));
+    assertThat(story.after(millis).heal().ok(0, "own", "g").ok(0, "list", "g").situations())
+        .containsExactly("sessions/client/leader/own/disk-slow/" + length);
+  }
+
   @Test
   void aRunKnowsWhichRequiredSituationsItHasMissed() {
     Story story = recovered(registers().inject("kill", "n1").ok(1, "write", "x"));

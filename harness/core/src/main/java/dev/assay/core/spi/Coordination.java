@@ -210,8 +210,17 @@ public interface Coordination extends AutoCloseable {
     /** The connection is lost; the session may still be alive. */
     record Disconnected(String session) implements Notice {}
 
-    /** The server reports that the session has ended, other than by {@link Request.End}. */
-    record Expired(String session) implements Notice {}
+    /**
+     * The server reports that the session has ended, other than by {@link Request.End}.
+     *
+     * @param renewedMillis how long ago the client sent the last renewal for which a server has
+     *     promised a whole timeout; negative if the protocol has no such promise
+     */
+    record Expired(String session, long renewedMillis) implements Notice {
+      public Expired(String session) {
+        this(session, -1);
+      }
+    }
 
     /**
      * The client abandoned the session after a long silence; the next request opens a new one. No

@@ -255,12 +255,12 @@ final class SituationSteps {
   }
 
   private long lease() {
-    return scope.traits().lease().nanos() / MILLI;
+    return scope.traits().lease().nanosOrOfSession() / MILLI;
   }
 
   /** Outlasts the checkers' deadlines, so that a missing consequence becomes a violation. */
   private long patienceMillis() {
     long notice = scope.traits().lease().noticeNanos() / MILLI;
-    return scope.traits().recoveryMillis() + 5 * lease() + notice;
+    return scope.traits().recoveryMillis() + 5 * scope.traits().lease().millis() + notice;
   }
 }

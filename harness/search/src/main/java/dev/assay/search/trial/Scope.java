@@ -36,9 +36,7 @@ public record Scope(
    * @param largestValue the size of the values that they can handle, for the nodes' settings
    * @param unselected the workloads that they support, but the description's defaults omit
    */
-  public record Clients(ToIntFunction<Map<String, String>> largestValue, List<String> unselected) {
-    public static final Clients PLAIN = new Clients(_ -> 0, List.of());
-  }
+  public record Clients(ToIntFunction<Map<String, String>> largestValue, List<String> unselected) {}
 
   /** How {@link Hostings} divide a search. */
   public enum Sharing {
@@ -46,21 +44,6 @@ public record Scope(
     USUAL,
     /** The nodes start so slowly on virtual time that only long trials pay there. */
     SLOW_START
-  }
-
-  /** For a system that claims and names nothing. */
-  public static Scope usual() {
-    return new Scope(
-        false,
-        0,
-        false,
-        true,
-        Map.of(),
-        Sharing.NONE,
-        Map::of,
-        new NonVoters(),
-        Clients.PLAIN,
-        SystemTraits.USUAL);
   }
 
   public static Scope of(

@@ -59,16 +59,6 @@ public record Target(
    */
   private static final int COMPLETE = 3;
 
-  public Target(
-      RunSpec place,
-      List<String> workloads,
-      List<String> kinds,
-      boolean namesLeader,
-      StateSupport states,
-      WorkloadCatalog catalog) {
-    this(place, workloads, kinds, namesLeader, states, catalog, Scope.usual());
-  }
-
   /**
    * Checks that a system can be explored here.
    *

@@ -57,6 +57,10 @@ final class Attachment {
   private boolean connected;
   private long lease = NO_LEASE;
   private long lastPulse;
+
+  /** When the latest acknowledged grant or renewal was sent. */
+  private long renewedNanos;
+
   private volatile String session = "";
 
   /** Does not connect yet. {@code later} queues a task for the thread that uses this object. */
@@ -130,6 +134,7 @@ final class Attachment {
     MemberConnection opened = client == null ? clients.apply(node) : client;
     client = opened;
     AnswerTimeout patience = new AnswerTimeout(millis);
+    long sent = machine.nanos();
     try {
       if (lease == NO_LEASE) {
         var granted = patience.await(opened.grant(timeToLiveSeconds, millis));
@@ -139,6 +144,7 @@ final class Attachment {
       } else {
         connected(patience.await(opened.keepAlive(lease)).seconds());
       }
+      renewedNanos = sent;
       calls = new TransactionCalls(opened.keys(), ANSWER, watching, fence);
       calls.restoreWatches();
       watching.attach(opened.watches());
@@ -179,6 +185,7 @@ final class Attachment {
     }
     try {
       var _ = BRIEF.await(current.keepAlive(lease));
+      renewedNanos = lastPulse;
       watching.open();
     } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException e) {
       if (ErrorMeanings.leaseGone(e)) {
@@ -201,7 +208,8 @@ final class Attachment {
     watching.clear();
     lease = NO_LEASE;
     connected = false;
-    listener.accept(new Notice.Expired(session));
+    listener.accept(
+        new Notice.Expired(session, TimeUnit.NANOSECONDS.toMillis(machine.nanos() - renewedNanos)));
   }
 
   private void hangUp() {
