@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *       after its heal, because only a hold that spans a fault can suffer from it. All stay if it
  *       is {@linkplain Amid aimed} at a holder.
  *   <li>The first hold after a fault mostly outlasts a lease. Its grant may rest on state that the
- *       fault has left behind, and that expires within a lease.
+ *       fault has left behind, and that expires within a lease. So does the first hold of a user's
+ *       library, which shows that it renews before any fault can excuse a loss.
  *   <li>A holder whose lock has been granted to a rival stays until it reports the loss, or has had
  *       to. Otherwise its last claims would all have an excuse.
  *   <li>A client releases after every hold, even a lost one, and after a request with an unknown
@@ -91,7 +92,8 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
    *
    * @param calmNanos when the last fault ends or ended, or else when the run began; -1 before that
    * @param progressNanos when the final phase began or last saw a grant; -1 before that phase
-   * @param disturbed the locks that have not been granted since a fault began or ended
+   * @param disturbed the locks that have not been granted since the start, or a fault's beginning
+   *     or end
    * @param unfilled the locks of which the final phase has not yet seen all permits held
    * @param unwritten the locks that have been granted only to readers, if at all
    * @param renewed whether the clients need no longer show that they renew their leases
@@ -199,7 +201,9 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   static Generator of(Seed seed, Setting setting) {
     Set<Integer> unwritten = setting.use == Use.READ_WRITE ? setting.allLocks() : Set.of();
-    Run run = new Run(-1, -1, Set.of(), Set.of(), unwritten, setting.pace.claims().builtIn());
+    boolean builtIn = setting.pace.claims().builtIn();
+    Run run =
+        new Run(-1, -1, builtIn ? Set.of() : setting.allLocks(), Set.of(), unwritten, builtIn);
     return new LeaseGenerator(new Dice(seed), setting, 0, Map.of(), run);
   }
 

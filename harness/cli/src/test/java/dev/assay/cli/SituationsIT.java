@@ -62,6 +62,7 @@ final class SituationsIT {
     "deposed-holder, lock, two-holders",
     "deposed-holder, election, two-leaders",
     "no-expiry, lock, no-grant",
+    "no-renewal, lock, lease-lost",
     "no-expiry, discovery, not-removed",
     "no-sync, set, lost"
   })
@@ -121,6 +122,14 @@ final class SituationsIT {
     assertThat(run.exitCode()).as(run.text()).isEqualTo(exitCode);
     RunSample sample = RunSample.of(History.read(run.run().resolve("history.jsonl")).entries());
     assertThat(sample.missed()).isEmpty();
+  }
+
+  @Test
+  void aDefaultRunKeepsAListedKindThatHasNoSituation() throws Exception {
+    Result run =
+        service.run(
+            "--workload lock --time-limit 5s", "defaults:\n  faults: [clients, rolling-restart]\n");
+    assertThat(run.text()).containsPattern("proven \\(.*rolling-restart");
   }
 
   /** Without a quorum, the leader that is cut off and its successor both grant the lock. */

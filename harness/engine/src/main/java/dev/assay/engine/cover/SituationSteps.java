@@ -7,6 +7,7 @@ import dev.assay.checker.situation.Situation.Reach;
 import dev.assay.checker.situation.Situation.Who;
 import dev.assay.checker.situation.SituationTable;
 import dev.assay.checker.situation.SituationTable.Row;
+import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Amid;
@@ -42,6 +43,9 @@ final class SituationSteps {
   /** The clients work for this long before the first step, and after the last. */
   private static final long LEAD_MILLIS = 200;
 
+  /** The first holders keep their locks without a fault, as only then is a loss a violation. */
+  private static final int CALM_LEASES = 2;
+
   /** About how long a failover and the recovery from it take. */
   private static final long FAILOVER_MILLIS = 3_000;
 
@@ -67,6 +71,10 @@ final class SituationSteps {
   static CoverRun run(
       CoverScope scope, String workload, int clients, List<Row> rows, RandomGenerator random) {
     var steps = new SituationSteps(scope, workload, clients, random);
+    boolean renews = scope.traits().hasHolders(workload) && !scope.traits().lease().builtIn();
+    if (renews && rows.getFirst().tier() == Tier.REQUIRED) {
+      steps.clockMillis += CALM_LEASES * steps.lease();
+    }
     List<Row> together = new ArrayList<>();
     for (Row row : rows.stream().filter(SituationSteps::needsOnlyOneLock).toList()) {
       together.add(row);

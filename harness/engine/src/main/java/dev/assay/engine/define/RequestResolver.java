@@ -13,6 +13,7 @@ import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 
 import dev.assay.checker.lease.LeaseClaims;
+import dev.assay.checker.situation.Situation;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.FaultPolicy;
@@ -41,6 +42,7 @@ import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.OwnServer;
@@ -137,7 +139,10 @@ final class RequestResolver {
     setup.requireReady(spec);
     String dropped = base.variety().notice(spec.cluster());
     String notice = (placed.notice() + "\n" + fitted.stretches().notice()).strip();
-    Optional<ScriptedRun> aimed = byDefault ? aimed(spec, setup, words) : Optional.empty();
+    Optional<ScriptedRun> aimed =
+        byDefault
+            ? aimed(spec, setup, words).filter(it -> hasNamed(it, listed, spec))
+            : Optional.empty();
     TestDefinition test =
         aimed
             .map(it -> setup.test(it.spec(), words, it.plan()).withNotice(placed.notice()))
@@ -163,6 +168,14 @@ final class RequestResolver {
         .filter(_ -> traits.hasHolders(spec.workload()))
         .flatMap(kinds -> new CoverScope(place, traits, workloads, kinds).sample())
         .map(run -> run.on(place));
+  }
+
+  /** Whether the run has each kind that a description's defaults name. Some have no situation. */
+  private static boolean hasNamed(ScriptedRun aimed, List<String> listed, RunSpec drawn) {
+    List<String> named = drawn.faults().stream().filter(listed::contains).toList();
+    return EssentialFaults.unused(
+            named.stream().map(Situation::faultOf).toList(), aimed.spec().faults())
+        .isEmpty();
   }
 
   private List<Resolved> replays(ReplayComparison comparison) throws IOException {
