@@ -7,8 +7,6 @@ import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.LeftOutFaults;
-import dev.assay.checker.run.StretchPace;
-import dev.assay.checker.situation.RunSample;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.reaper.RunRecord;
@@ -73,19 +71,10 @@ public final class Run {
       Judgement judgement = explained(test, run, files, history);
       secrets.maskLogs();
       sequel.explain(RunResult.evidence(judgement));
-      var pace = StretchPace.of(history);
       boolean seeded = drawn && !omitsNamedKind(test, judgement);
       RunResult checked =
-          new RunResult(
-              run,
-              hosting,
-              seeded,
-              test.rerun(),
-              files,
-              judgement,
-              watch.millis(),
-              pace,
-              RunSample.of(history));
+          new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis())
+              .having(history);
       if (reports) {
         checked.write(history);
       }

@@ -82,6 +82,14 @@ public record RunResult(
         RunSample.NONE);
   }
 
+  /** The same run, with the pace and the situations that its history shows. */
+  public RunResult having(List<Entry> history) {
+    var measured = StretchPace.of(history);
+    RunSample reached = RunSample.of(history);
+    return new RunResult(
+        description, hosting, seeded, rerun, files, judgement, millis, measured, reached);
+  }
+
   /** The same run, whose files have moved. */
   public RunResult in(RunFiles moved) {
     return new RunResult(

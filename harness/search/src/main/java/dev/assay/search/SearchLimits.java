@@ -22,7 +22,7 @@ final class SearchLimits {
     if (target.lease().ofClient()) {
       limits.add(
           "The server is trusted (subject: client), so all trials test the clients' leases.");
-      return limits;
+      return List.copyOf(limits);
     }
     limits.addAll(ofDisks(target));
     if (target.stretchWorkloads().isEmpty()) {

@@ -4,8 +4,6 @@ import dev.assay.batch.RunFindings;
 import dev.assay.batch.Trials;
 import dev.assay.batch.ViolationClass;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.run.StretchPace;
-import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
@@ -115,16 +113,8 @@ public record Reduction(
     RecordedRun run = RecordedRun.read(folder);
     List<Entry> history = run.history().entries();
     var result =
-        new RunResult(
-            run.description(),
-            run.hosting(),
-            false,
-            "",
-            run.files(),
-            run.judgement(),
-            0,
-            StretchPace.of(history),
-            RunSample.NONE);
+        new RunResult(run.description(), run.hosting(), false, "", run.files(), run.judgement(), 0)
+            .having(history);
     try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
       findMoment(
           new Run.Checked(result, history),

@@ -1,9 +1,11 @@
 package dev.assay.suite;
 
 import dev.assay.batch.PlannedRun;
+import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.system.Descriptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,7 +46,8 @@ public record SuiteCase(
   }
 
   static SuiteCase aimed(SuiteRequest request, CoverRun cover, long seed, String name) {
-    ScriptedRun script = cover.scripted(seed);
+    RunSpec spec = cover.spec(seed);
+    ScriptedRun script = cover.on(spec, Descriptions.nodeGroups(spec));
     var run = new PlannedRun(script.spec(), script.faultWords(), script.plan());
     return new SuiteCase(run, name, subject(request, run, name), false, cover);
   }

@@ -5,10 +5,10 @@ import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Variety;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.FaultLine;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
-import dev.assay.engine.system.Descriptions;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -69,21 +69,20 @@ public record CoverRun(
     return Variety.USUAL.withExtras(scope.traits().extras(workload));
   }
 
-  /** With its own clients and rate. */
-  public ScriptedRun scripted(long seed) {
-    return on(
-        scope
-            .place()
-            .withWorkload(workload)
-            .withClients(clients, (double) rate(), millis)
-            .withVariety(variety())
-            .withSeed(seed));
+  /** The place with its own clients, rate and length. */
+  public RunSpec spec(long seed) {
+    return scope
+        .place()
+        .withWorkload(workload)
+        .withClients(clients, (double) rate(), millis)
+        .withVariety(variety())
+        .withSeed(seed);
   }
 
   /** With the clients and the rate of {@code spec}, and without faults for the rest of its time. */
-  public ScriptedRun on(RunSpec spec) {
+  public ScriptedRun on(RunSpec spec, NodeGroups groups) {
     String text = schedule(Math.max(millis, spec.timeLimitMillis()));
-    return FaultSchedule.generated(text, spec, Descriptions.nodeGroups(spec));
+    return FaultSchedule.generated(text, spec, groups);
   }
 
   /** The lines of its length and its faults. */

@@ -6,8 +6,6 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.FaultStrike;
-import dev.assay.checker.run.StretchPace;
-import dev.assay.checker.situation.RunSample;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
@@ -104,15 +102,14 @@ public record RecordedRun(
             && run.plan().equals(recorded.hosting.plan(run.spec(), groups));
     RunResult checked =
         new RunResult(
-            run,
-            recorded.hosting,
-            seeded,
-            "",
-            recorded.files,
-            recorded.judgement,
-            watch.millis(),
-            StretchPace.of(recorded.history.entries()),
-            RunSample.of(recorded.history.entries()));
+                run,
+                recorded.hosting,
+                seeded,
+                "",
+                recorded.files,
+                recorded.judgement,
+                watch.millis())
+            .having(recorded.history.entries());
     checked.write(recorded.history.entries(), command.apply(checked));
     return checked;
   }

@@ -167,7 +167,7 @@ final class RequestResolver {
     return Optional.of(FaultKinds.expand(words, spec.nodes(), means))
         .filter(_ -> traits.hasHolders(spec.workload()))
         .flatMap(kinds -> new CoverScope(place, traits, workloads, kinds).sample())
-        .map(run -> run.on(place));
+        .map(run -> run.on(place, means.nodeGroups(spec.nodeNames())));
   }
 
   /** Whether the run has each kind that a description's defaults name. Some have no situation. */
