@@ -152,7 +152,11 @@ public record Situation(
 
   /** Whether its length is measured in leases. */
   public boolean isOfLease() {
-    return who != Who.CLIENT || hitsClient() || stallsSessions(job, fault);
+    return who != Who.CLIENT || hitsClient() || stallsSessions();
+  }
+
+  public boolean stallsSessions() {
+    return stallsSessions(job, fault);
   }
 
   /** A leader whose disk stalls may go on counting the sessions' timeouts without knowing more. */

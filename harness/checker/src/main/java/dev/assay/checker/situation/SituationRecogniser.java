@@ -156,8 +156,10 @@ public final class SituationRecogniser {
             .distinct()
             .toList();
     boolean ofData = run.job() == WorkloadJob.REGISTERS || run.job() == WorkloadJob.DURABILITY;
+    // The proof of a slow disk takes one of its syncs.
+    Entry since = strike.kind() == FaultKind.DISK_SLOW ? begun.onset.invocation() : proof;
     return new Active(
-        new Episode(run, strike, proof.time(), beneath(begun, strike), !used.isEmpty()),
+        new Episode(run, strike, since.time(), beneath(begun, strike), !used.isEmpty()),
         new Aftermath.Witnesses(used, ofData && strike.hitsAll() ? begun.key : null));
   }
 

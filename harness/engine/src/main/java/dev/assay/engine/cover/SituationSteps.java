@@ -15,6 +15,7 @@ import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.Consequence;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Serving;
+import dev.assay.core.run.StartDate;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.QualifiedName;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Writes the steps that bring situations about, and end when their consequences have been seen. */
 final class SituationSteps {
@@ -48,6 +50,8 @@ final class SituationSteps {
 
   /** About how long a failover and the recovery from it take. */
   private static final long FAILOVER_MILLIS = 3_000;
+
+  private static final int STALLS = 4;
 
   private static final long MILLI = 1_000_000;
   private static final long STEP_MILLIS = PlanCodec.STEP_NANOS / MILLI;
@@ -115,7 +119,7 @@ final class SituationSteps {
 
   private void add(Row row) {
     switch (row.situation().beneath()) {
-      case "" -> single(row);
+      case "" -> IntStream.range(0, times(row)).forEach(_ -> single(row));
       case Situation.RECOVERY -> {
         single(removal(row, Place.LEADER), Serving.REJOIN);
         single(row, Consequence.RECOVER, Amid.NAME);
@@ -135,6 +139,12 @@ final class SituationSteps {
         heal(lasting);
       }
     }
+  }
+
+  /** Only a session that stays away from a stalled leader can show that it was ended early. */
+  private int times(Row row) {
+    boolean cheap = scope.place().cluster().equals(StartDate.CLUSTER);
+    return cheap && row.situation().stallsSessions() ? STALLS : 1;
   }
 
   /** The first node stays out until the others have written, and the leader is removed. */
@@ -242,7 +252,7 @@ final class SituationSteps {
     }
     return switch (situation.length()) {
       case SHORT -> situation.isOfLease() ? lease() * 3 / 5 : BRIEF_MILLIS;
-      case LONG -> situation.isOfLease() ? lease() : BRIEF_MILLIS;
+      case LONG -> situation.isOfLease() && kind != FaultKind.DISK_SLOW ? lease() : BRIEF_MILLIS;
       case ANY -> situation.reach() == Reach.ALL ? BRIEF_MILLIS : USUAL_MILLIS;
     };
   }
@@ -253,7 +263,7 @@ final class SituationSteps {
     switch (kind) {
       case CLIENT_DELAY -> figures.put("delayMillis", beyondLease ? lease() * 5 / 4 : lease() / 4);
       case DISK_SLOW ->
-          figures.compute("syncMillis", (_, drawn) -> beyondLease ? 2 * lease() : drawn);
+          figures.compute("syncMillis", (_, drawn) -> beyondLease ? lease() * 3 / 2 : drawn);
       case CLOCK_JUMP, CLIENT_CLOCK_JUMP ->
           figures.put("offsetMillis", random.nextBoolean() ? JUMP_MILLIS : -JUMP_MILLIS);
       case POWER_LOSS -> figures.put(FaultAction.SUDDEN, true);
