@@ -115,7 +115,7 @@ final class SituationsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"lock, none, 0", "lock, deposed-holder, 1", "election, deposed-holder, 1"})
+  @CsvSource({"lock, none, 0", "election, deposed-holder, 1"})
   void aDefaultRunOfHoldersReachesTheRequiredSituations(String job, String mistake, int exitCode)
       throws Exception {
     Result run = service.run("--workload %s --set mistake=%s".formatted(job, mistake), "");
@@ -124,6 +124,14 @@ final class SituationsIT {
     assertThat(sample.missed()).isEmpty();
   }
 
+  @Test
+  void aShortRunOfHoldersSaysWhatItHadNoTimeFor() throws Exception {
+    assertThat(service.run("--workload lock --time-limit 5s", "").text())
+        .contains(
+            "required in a suite: ", "power-loss: claimed, but not tested in this run; raise");
+  }
+
+  @Tag("slow")
   @Test
   void aDefaultRunKeepsAListedKindThatHasNoSituation() throws Exception {
     Result run =

@@ -18,6 +18,8 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.StretchDecision.Origin;
+import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.QualifiedName;
 import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
@@ -202,6 +204,13 @@ public final class Run {
         Stream.concat(spec.faults().stream(), spec.faultPolicy().swarm().stream()).toList();
     Map<String, String> leftOut =
         new TreeMap<>(FaultKinds.leftOut(words, spec.nodes(), test.means(), used, late));
+    if (test.faults().fixed() && spec.faultPolicy().optional()) {
+      // A run of situations may have no time even for a kind that its words name.
+      words.stream()
+          .filter(it -> QualifiedName.isUnqualified(it) && FaultKind.of(it).isPresent())
+          .filter(it -> !used.contains(it))
+          .forEach(it -> leftOut.putIfAbsent(it, late));
+    }
     List<String> claimed =
         EssentialFaults.claimed(spec, test.means(), test.system().server().lease());
     // Other kinds that did not fit are only counted.
