@@ -92,6 +92,7 @@ final class SituationsIT {
         .matches(it -> it.path("count").asInt() > 0 && !it.path("reports").isEmpty());
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {Situation.RECOVERY, Situation.RETURN, Situation.LAG, Situation.SUCCESSION})
@@ -124,6 +125,7 @@ final class SituationsIT {
     assertThat(sample.missed()).isEmpty();
   }
 
+  @Tag("slow")
   @Test
   void aShortRunOfHoldersSaysWhatItHadNoTimeFor() throws Exception {
     assertThat(service.run("--workload lock --time-limit 5s", "").text())
