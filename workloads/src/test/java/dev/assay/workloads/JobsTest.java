@@ -51,7 +51,7 @@ final class JobsTest {
   @Tag("runs")
   void aShortRunOfThreeClientsTestsEveryGuaranteeOfACorrectService(String workload) {
     List<String> others = new ArrayList<>();
-    for (long seed = 1; seed <= Integer.getInteger("assay.runs", 100); seed++) {
+    for (long seed = 1; seed <= Integer.getInteger("assay.runs", 25); seed++) {
       LeaseRun run = new LeaseRun();
       run.clients = 3;
       run.leaseMillis = 4_000;

@@ -86,8 +86,8 @@ final class CoordinationIT {
         .contains("it is called discovery");
   }
 
-  @Tag("slow")
   @Test
+  @Tag("release")
   void theTemplatePassesASearch() throws Exception {
     Checkout.Said said =
         Checkout.search(

@@ -11,11 +11,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The fault {@code dead-connection}, on a server whose nodes forward requests to n1. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class DeadConnectionIT {
   private static final String UNTIL_SERVED =
       "millis=1\ndead-connection 0 10 stretch=1 roles=n2 peers=n1 await=usual+writes:3"

@@ -56,7 +56,7 @@ final class DescriptionIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void etcdIsValidUnderPartitionsAndKillsFromItsDescriptionAlone() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Path file = SourceTree.ofProject().root().resolve("examples/servers/etcd/assay.yaml");
@@ -123,7 +123,7 @@ final class DescriptionIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void postgresAtRepeatableReadHasSnapshotIsolationAndWriteSkew() throws Exception {
     assumeTrue(Program.isThere("pg_ctlcluster"), "PostgreSQL is not installed");
     Files.copy(CatalogueTest.SERVERS.resolve("postgres/assay.yaml"), folder.resolve("pg.yaml"));

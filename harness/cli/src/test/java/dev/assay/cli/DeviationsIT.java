@@ -27,11 +27,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults at exact events, on the correct form of {@code examples/udp-raft}. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class DeviationsIT {
   private static final Path EXAMPLES = SourceTree.ofProject().root().resolve("examples");
 

@@ -113,7 +113,7 @@ final class ExamplesIT {
   /** Each language and each kind at least once. */
   @ParameterizedTest
   @CsvSource({"java, registers", "go, kv", "python, queue", "go, lock"})
-  @Tag("slow")
+  @Tag("release")
   void aSkeletonIsValidUnderItsScriptAndUnderASearch(String language, String kind)
       throws Exception {
     init(language, kind);
@@ -156,7 +156,7 @@ final class ExamplesIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void thePluginIsValidUnderASuiteAndUnderASearch() throws Exception {
     String target = " --plugin own/target/own.jar --nodes 1";
     var _ = typed(0, "assay init own; sh own/build.sh; assay suite" + target);
@@ -165,7 +165,7 @@ final class ExamplesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"described", "revisions"})
-  @Tag("slow")
+  @Tag("release")
   void eachCommandOfAReadmeHasTheVerdictInItsComment(String example) throws Exception {
     needsNamespaces();
     var _ = typed(0, "cp -R \"$FROM\"/" + example + " examples");

@@ -10,9 +10,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The fault {@code hold-thread}, on a server whose threads race. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class HeldThreadIT {
   private static final String HOLD =
       "hold-thread 200 800 roles=n1 calls=log nth=2 onReturn=false holdMillis=600\n";

@@ -22,9 +22,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A small lock library on virtual time. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class LeasesIT {
   private static final int CLIENTS = 3;
   private static final String EXPLORE = "explore assay.yaml --cluster virtual --seed 1";

@@ -12,9 +12,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A computed crash state revives a key whose delete becomes durable only with the next write. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class LostDeletesIT {
   private static final Path TEMPLATE = SourceTree.ofProject().root().resolve("examples/described");
   private static final String SEARCH =

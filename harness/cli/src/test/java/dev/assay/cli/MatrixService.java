@@ -9,6 +9,8 @@ import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -137,10 +140,23 @@ final class MatrixService implements AutoCloseable {
     var _ = Program.run("", List.of("sh", "-c", build, folder.toString(), SOURCES.toString()));
   }
 
-  /** The cases whose names contain the pattern {@code assay.only}, or else all. */
+  /**
+   * The cases whose names contain the pattern {@code assay.only}, or else every third one. Which
+   * third depends on the date, so three nightly runs have all.
+   */
   static <T> List<T> selected(List<T> cases) {
-    Pattern only = Pattern.compile(System.getProperty("assay.only", ""));
-    return cases.stream().filter(it -> only.matcher(it.toString()).find()).toList();
+    String only = System.getProperty("assay.only");
+    if (only != null) {
+      Pattern pattern = Pattern.compile(only);
+      return cases.stream().filter(it -> pattern.matcher(it.toString()).find()).toList();
+    }
+    long day = LocalDate.now(ZoneOffset.UTC).toEpochDay();
+    // The cases of one mistake are adjacent, so each mistake meets one command, and not all the
+    // same.
+    return IntStream.range(0, cases.size())
+        .filter(at -> (at + at / 3 + day) % 3 == 0)
+        .mapToObj(cases::get)
+        .toList();
   }
 
   /** A seeded choice of the cases. */

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Applications that hold a lease of another group, and report a role but no term. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class OneLeaderIT {
   private static final String LEASES =
       """

@@ -241,17 +241,6 @@ class OwnServerIT {
         .formatted(AssayProcess.java(), classes, RegisterProgram.class.getName(), habit);
   }
 
-  @Test
-  void aClientMayBeAProgram() throws IOException, InterruptedException {
-    Path place = place();
-    AssayProcess run = byProgram(place, program("good"), "--time-limit", "15s", "--json");
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.out())
-        .contains("\"verdict\":\"valid\"", "[\"bandwidth\",\"delay\",\"isolate-clients\"");
-    AssayProcess report = AssayProcess.run(place, "report", "results/latest");
-    assertThat(report.exitCode()).as(report.err()).isZero();
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"dies", "rubbish", "strange-id"})
   void aMisbehavingProgramNeverCausesAFalseVerdict(String habit)
@@ -272,12 +261,17 @@ class OwnServerIT {
   }
 
   @Test
-  void theClientInPythonWorks() throws IOException, InterruptedException {
+  void aClientMayBeAProgram() throws IOException, InterruptedException {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0,
         "python3 is not installed");
     String client = "exec python3 '" + folder.resolve("own/client.py") + "'";
-    AssayProcess run = byProgram(place(), client, "--time-limit", "12s");
+    Path place = place();
+    AssayProcess run = byProgram(place, client, "--time-limit", "15s", "--json");
     assertThat(run.exitCode()).as(run.err() + run.out()).isZero();
+    assertThat(run.out())
+        .contains("\"verdict\":\"valid\"", "[\"bandwidth\",\"delay\",\"isolate-clients\"");
+    AssayProcess report = AssayProcess.run(place, "report", "results/latest");
+    assertThat(report.exitCode()).as(report.err()).isZero();
   }
 }

@@ -46,7 +46,7 @@ final class RaftJavaIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void theTemplatePassesItsBuildAndASearchFindsItsMissingSync() throws Exception {
     prepare();
     DocPage page = DocPage.of("docs/guides/java.md");
@@ -66,7 +66,7 @@ final class RaftJavaIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void theTemplateFailsOverAfterAClockIsSetBackOnlyWithItsSteadyClock() throws Exception {
     Path schedule =
         SourceTree.ofProject().root().resolve("docs/schedules/microraft-clock-set-back.schedule");
@@ -82,7 +82,7 @@ final class RaftJavaIT {
 
   /** MicroRaft's restarted nodes list a removed member again, until they have a leader. */
   @Test
-  @Tag("slow")
+  @Tag("release")
   void aMemberJoinsAgainAfterTheOthersHaveRestartedEvenIfTheirListsAreOld() throws Exception {
     Files.writeString(
         folder.resolve("s"),

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replicas that stay behind, and nodes without a vote, in {@code resources/replicas}. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class ReplicasIT {
   private static final String RESTART = "nodes=3\nmillis=2000\nkill 700 500 roles=n3\n";
 

@@ -33,12 +33,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Lost replies, on the benchmark's Paxos server with a table of the clients' request ids, and a
  * client that retries.
  */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class RetryingClientIT {
   private static final Path PAXOS = SourceTree.ofProject().root().resolve("examples/mutants/paxos");
   private static final List<String> KINDS = List.of("kill", "partition-one", "pause");

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The steps that a suite or a search writes for the required situations do bring them about. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class SituationsIT {
   private static final int MOST_TRIALS = 30;
 

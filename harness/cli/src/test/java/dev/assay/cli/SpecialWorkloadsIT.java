@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workloads of one service's own API, with the client library and on virtual time. */
-@Tag("runs")
-@Tag("slow")
+@Tag("release")
 class SpecialWorkloadsIT {
   @TempDir private Path folder;
 

@@ -172,7 +172,7 @@ final class SshHostsIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void etcdIsValidOnFiveHostsOfWhichOneHasNoCgroups() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Files.writeString(
@@ -191,7 +191,7 @@ final class SshHostsIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release")
   void zooKeeperIsValidAlthoughItsStatusIsInItsData() throws Exception {
     assertValid(THREE + "--system zookeeper --workload set --time-limit 10s");
   }

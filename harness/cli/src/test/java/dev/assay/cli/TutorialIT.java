@@ -69,6 +69,7 @@ final class TutorialIT {
   }
 
   @Test
+  @Tag("release")
   void etcdPassesFromItsDescription() throws Exception {
     assumeNamespaces();
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");

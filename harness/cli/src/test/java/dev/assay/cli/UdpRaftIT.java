@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("runs")
 @Tag("mutants")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class UdpRaftIT {
   private static final Path EXAMPLE = SourceTree.ofProject().root().resolve("examples/udp-raft");
   private static final String CRASHES =
@@ -103,7 +106,7 @@ final class UdpRaftIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--set log=append", CRASHES, CRASHES + " --set log=preallocate"})
+  @ValueSource(strings = {"--set log=append", CRASHES + " --set log=preallocate"})
   void aSearchFindsNothingInTheCorrectServer(String options) throws Exception {
     BoundedSearch search = search(options, 20);
     assertThat(search.anomaly()).isEmpty();

@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Mutation testing: each mutant makes its named test fail, and without a mutant those tests pass.
- * {@code -Dassay.only=PATTERN} selects mutants by name. Selecting none is a failure.
+ * Mutation testing: each mutant makes its named test fail. The module's own run shows that these
+ * tests pass without a mutant, and one of them shows that they also do in the JVM that is used
+ * here. {@code -Dassay.only=PATTERN} selects mutants by name. Selecting none is a failure.
  */
 @Timeout(value = MutantsIT.LIMIT_SECONDS + 60, unit = TimeUnit.SECONDS)
 @Tag("mutants")
@@ -40,10 +41,6 @@ class MutantsIT {
     return selected;
   }
 
-  static Stream<String> tests() throws IOException {
-    return mutants().stream().map(Mutant::test).distinct();
-  }
-
   @ParameterizedTest
   @MethodSource("mutants")
   void aBugIsFound(Mutant mutant) throws IOException, InterruptedException {
@@ -52,10 +49,9 @@ class MutantsIT {
     assertThat(exit).as(said()).isEqualTo(FAILED);
   }
 
-  @ParameterizedTest
-  @MethodSource("tests")
-  void withoutABugNoTestFails(String test) throws IOException, InterruptedException {
-    int exit = run(test, classPath());
+  @Test
+  void withoutItsBugTheTestPasses() throws IOException, InterruptedException {
+    int exit = run(mutants().getFirst().test(), classPath());
     assertThat(exit).as(said()).isEqualTo(PASSED);
   }
 
@@ -74,7 +70,7 @@ class MutantsIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx512m",
+                "-Xmx1g",
                 "-cp",
                 classPath,
                 "org.junit.platform.console.ConsoleLauncher",
