@@ -29,6 +29,7 @@ public final class CommonCause {
     EXIT("end a node"),
     OUTAGE("miss a deadline"),
     WRONG_CACHE("leave a client's cache wrong"),
+    WRONG_SESSION("end a session too early or too late"),
     WRONG_DATA("give clients wrong results");
 
     private final String words;
@@ -45,6 +46,7 @@ public final class CommonCause {
       case "survives" -> Effect.EXIT;
       case "recovers", "progress", "lock-granted" -> Effect.OUTAGE;
       case "cache" -> Effect.WRONG_CACHE;
+      case "ephemerals", "lease-kept", "discovery" -> Effect.WRONG_SESSION;
       default -> Effect.WRONG_DATA;
     };
   }

@@ -474,7 +474,8 @@ public final class Explorer {
       }
       // The report of a long run takes seconds, for which the finding does not wait.
       Run.Checked run = result.run();
-      if (run != null && !valid && Files.exists(files.resolve(outcome.folder()))) {
+      boolean shown = !valid || record.generators.covering.linkedRuns().contains(outcome.folder());
+      if (run != null && shown && Files.exists(files.resolve(outcome.folder()))) {
         run.result().write(run.history());
         publish();
       }

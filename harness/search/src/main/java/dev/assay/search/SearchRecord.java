@@ -92,6 +92,7 @@ final class SearchRecord {
     boolean bare = failed && news.status() == Status.UNKNOWN;
     files.journal().append(bare ? news.with(job.with(job.trial().first(0)), null) : news);
     Set<String> evidence = new HashSet<>(generators.states.recordings());
+    evidence.addAll(generators.covering.linkedRuns());
     for (Finding each : findings.all()) {
       evidence.addAll(List.of(each.first().folder(), each.smallest().folder()));
     }

@@ -48,6 +48,11 @@ class CauseGroupTest {
   }
 
   @Test
+  void aSessionThatEndsEarlyIsNoWrongResult() {
+    assertThat(groups(unshrunk("ephemerals", "kill"), unshrunk("lock-owned", "kill"))).hasSize(2);
+  }
+
+  @Test
   void exitsShareACauseOnlyIfTheirMessagesAreEqual() {
     Symptom epoch = new Symptom("survives", "bad epoch", List.of("kill"), true, "");
     Symptom again = new Symptom("survives", "bad epoch", List.of("power-loss"), true, "");

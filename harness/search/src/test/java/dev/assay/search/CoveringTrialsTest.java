@@ -61,8 +61,23 @@ class CoveringTrialsTest {
     assertThat(aims).doesNotHaveDuplicates();
     assertThat(aims.subList(0, 9)).hasSameElementsAs(required());
     assertThat(Situation.of(aims.getLast()).orElseThrow().beneath()).isNotEmpty();
-    assertThat(trials.table()).allMatch(row -> row.count() > 0);
+    assertThat(trials.table())
+        .filteredOn(row -> row.count() == 0)
+        .hasSize(6)
+        .allMatch(row -> row.missed().startsWith("Only stretches aim at it"));
     assertThat(trials.missing().isEmpty()).isTrue();
+  }
+
+  @Test
+  void theTableLinksToTheValidTrialsOfTheRequiredSituations() {
+    List<Job> jobs =
+        run(trials, job -> aimedOnly(job).in("runs/" + job.situations().hashCode(), 1, null));
+    assertThat(trials.linkedRuns()).isNotEmpty().hasSizeLessThan(jobs.size());
+    assertThat(trials.table())
+        .filteredOn(SituationRow::required)
+        .allSatisfy(row ->
+            assertThat(row.reports().getFirst().replace("/report.html", ""))
+                .isIn(trials.linkedRuns()));
   }
 
   @Test

@@ -1,4 +1,5 @@
 package dev.assay.suite;
+import dev.assay.core.run.FaultPolicy;
 
 import dev.assay.batch.PlannedRun;
 import dev.assay.batch.RunFindings;
@@ -94,13 +95,22 @@ public record SuiteRun(
     return Optional.ofNullable(checked).map(RunResult::judgement);
   }
 
-  /** The command that repeats it; empty for a schedule that has left no folder. */
+  /**
+   * The command that repeats it. A schedule that broke without a result gets drawn faults of its
+   * kinds, and one that has not run has no command.
+   */
   public String again() {
     if (checked != null) {
       return checked.faithfulCommand();
     }
     PlannedRun run = test.run();
-    return run.plan() == null ? RepeatCommand.of(run.spec(), run.faultWords()) : "";
+    if (run.plan() == null) {
+      return RepeatCommand.of(run.spec(), run.faultWords());
+    }
+    FaultPolicy usual = FaultPolicy.DEFAULT.steadyIf(run.spec().faultPolicy().steady());
+    return status == Status.ERROR
+        ? RepeatCommand.of(run.spec().withFaultPolicy(usual), run.faultWords())
+        : "";
   }
 
   /** The reason, with those of its waivers. */

@@ -64,7 +64,7 @@ public final class CoverPlanner {
   private Stream<Row> worthTrying() {
     return coverage
         .open()
-        .filter(row -> !running.contains(row.situation().id()))
+        .filter(row -> row.tier() != Tier.CHAIN && !running.contains(row.situation().id()))
         .filter(
             row -> attempts(row) < (row.tier() == Tier.REQUIRED ? SIZES.size() : OPTIONAL_ATTEMPTS))
         .sorted(

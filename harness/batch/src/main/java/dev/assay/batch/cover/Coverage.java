@@ -105,7 +105,13 @@ public final class Coverage {
         situation.text(),
         row.tier() == Tier.REQUIRED,
         tally.count,
-        tally.count > 0 ? "" : tally.missed,
+        tally.count > 0 ? "" : row.tier() == Tier.CHAIN ? ofChain(situation) : tally.missed,
         List.copyOf(tally.reports));
+  }
+
+  private static String ofChain(Situation situation) {
+    return situation.beneath().equals(Situation.SNAPSHOT)
+        ? "Only stretches aim at it, and it needs the state snapshots_installed."
+        : "Only stretches aim at it.";
   }
 }

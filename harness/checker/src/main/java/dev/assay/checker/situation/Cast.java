@@ -1,4 +1,5 @@
 package dev.assay.checker.situation;
+import dev.assay.checker.invariant.NodeState;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -28,6 +29,7 @@ final class Cast {
   private final SortedMap<Integer, Entry> latest = new TreeMap<>();
 
   private final Set<String> former = new HashSet<>();
+  private final Set<String> restored = new HashSet<>();
   private List<String> voters;
   private String leader = "";
 
@@ -53,6 +55,11 @@ final class Cast {
         former.add(leader);
       }
       leader = next;
+    } else if (entry.f().equals(Events.STATE)) {
+      String count = NodeState.of(entry).values().getOrDefault(NodeState.SNAPSHOTS_INSTALLED, "");
+      if (count.matches("[1-9]\\d*")) {
+        restored.add(entry.actor().toString());
+      }
     } else if (entry.f().equals(Events.VOTERS)) {
       voters = Events.texts(Events.fields(entry), "nodes");
     } else if (entry.f().equals(Events.RUN) && Events.fields(entry).containsKey(Events.VOTERS)) {
@@ -76,6 +83,10 @@ final class Cast {
   /** Whether the leader has led before its predecessor did. */
   boolean leaderHasReturned() {
     return former.contains(leader);
+  }
+
+  boolean leaderHasInstalledSnapshot() {
+    return restored.contains(leader);
   }
 
   List<String> voters() {

@@ -37,6 +37,12 @@ public record Situation(
   /** Likewise, but the node that was out was the leader's predecessor. */
   public static final String SUCCESSION = "succession";
 
+  /** The fault hit a leader before any write had succeeded since its predecessor's removal. */
+  public static final String FRESH = "fresh";
+
+  /** The fault hit a leader that had installed a snapshot. */
+  public static final String SNAPSHOT = "snapshot";
+
   /** The state of a client when the fault began. */
   public enum Who {
     /** Any state. For a fault of nodes, no client need use them. */
@@ -178,6 +184,8 @@ public record Situation(
       case RETURN -> ", once a former leader leads again";
       case LAG -> ", while a follower lags behind";
       case SUCCESSION -> ", while its predecessor is still out";
+      case FRESH -> ", before its first write";
+      case SNAPSHOT -> ", once a node that has installed a snapshot leads";
       default -> ", under " + beneath;
     };
   }

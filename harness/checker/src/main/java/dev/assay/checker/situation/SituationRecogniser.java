@@ -49,12 +49,20 @@ public final class SituationRecogniser {
   private Cast cast = new Cast(run, this::granted);
   private @Nullable Entry lastWrite;
 
+  /** The latest removal of a leader, until a later write has succeeded. */
+  private @Nullable Deposal deposal;
+
+  /** Whether a whole wait for the service was in vain, and nothing was written or healed since. */
+  private boolean stalled;
+
   /** Whether the clients have observed anything yet. Some workloads read only at their end. */
   private boolean observes;
 
   /** {@code ofLeader} has the circumstances that count only if the fault hits the leader. */
   private record Begun(
       Strike.Onset onset, @Nullable String key, boolean inRecovery, Set<String> ofLeader) {}
+
+  private record Deposal(String leader, long nanos) {}
 
   private record Active(Episode episode, Aftermath.Witnesses witnesses) {}
 
@@ -120,6 +128,7 @@ public final class SituationRecogniser {
                   it -> healing.put(id, new Healing(it, it.episode.situations(entry.time()))));
       case HEALED -> {
         Healing it = healing.remove(id);
+        stalled &= it == null;
         if (it != null && VOIDING.stream().noneMatch(fields::containsKey)) {
           recovering.add(
               new Aftermath(it.fault.episode, entry.time(), it.situations, it.fault.witnesses));
@@ -141,6 +150,12 @@ public final class SituationRecogniser {
 
   private Set<String> circumstancesOfLeader() {
     Set<String> all = new TreeSet<>(cast.leaderHasReturned() ? Set.of(Situation.RETURN) : Set.of());
+    if (deposal != null && !deposal.leader.equals(cast.leader())) {
+      all.add(Situation.FRESH);
+    }
+    if (cast.leaderHasInstalledSnapshot()) {
+      all.add(Situation.SNAPSHOT);
+    }
     episodes()
         .filter(it -> it.leavesNodesBehind() && !it.strike.nodes().contains(cast.leader()))
         .forEach(it -> all.add(it.strike.needsSuccessor() ? Situation.SUCCESSION : Situation.LAG));
@@ -149,6 +164,9 @@ public final class SituationRecogniser {
 
   private Active proven(Begun begun, Entry proof) {
     Strike strike = Strike.of(run, cast.voters(), begun.onset, proof);
+    if (strike.needsSuccessor()) {
+      deposal = new Deposal(begun.onset.leader(), proof.time());
+    }
     List<String> used =
         begun.onset.clients().stream()
             .map(Part::node)
@@ -209,6 +227,8 @@ public final class SituationRecogniser {
     boolean writes = run.writes(operation.invoke());
     if (writes) {
       lastWrite = operation.lastEntry();
+      stalled = false;
+      deposal = deposal != null && operation.invoke().time() < deposal.nanos ? deposal : null;
       episodes().forEach(each -> each.written(operation));
     }
     if (!run.holders()) {
@@ -270,8 +290,17 @@ public final class SituationRecogniser {
         && (!awaitsObservation() || unobserved.stream().allMatch(Aftermath::isObserved));
   }
 
-  /** Stops {@link #hasRecovered} from waiting for the faults so far, which then do not count. */
-  public void giveUpRecovery() {
+  /** Whether further waits for the service would be in vain too. */
+  public boolean isStalled() {
+    return stalled;
+  }
+
+  /**
+   * Ends a wait that began at this time. {@link #hasRecovered} then ignores the faults so far,
+   * which do not count.
+   */
+  public void giveUpRecovery(long sinceNanos) {
+    stalled |= !hasRecovered() && (lastWrite == null || lastWrite.time() < sinceNanos);
     recovering.clear();
     unobserved.removeIf(each -> awaitsObservation() && !each.isObserved());
   }

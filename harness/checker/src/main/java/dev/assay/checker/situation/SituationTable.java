@@ -1,4 +1,6 @@
 package dev.assay.checker.situation;
+import static dev.assay.checker.situation.Situation.SNAPSHOT;
+import static dev.assay.checker.situation.Situation.FRESH;
 
 import static dev.assay.checker.situation.Situation.LAG;
 import static dev.assay.checker.situation.Situation.RECOVERY;
@@ -99,7 +101,9 @@ public final class SituationTable {
     SINGLE,
     /** Another kind of fault, which may not apply to the server. */
     KIND,
-    PAIR
+    PAIR,
+    /** It needs the cues of a stretch, so only chains and walks aim at it. */
+    CHAIN
   }
 
   /** A situation, with the kind of fault that brings it about. */
@@ -108,7 +112,7 @@ public final class SituationTable {
     public String firstKind() {
       return switch (situation.beneath()) {
         case RECOVERY -> KILL.word();
-        case RETURN, LAG, SUCCESSION -> PARTITION.word();
+        case RETURN, LAG, SUCCESSION, FRESH, SNAPSHOT -> PARTITION.word();
         default -> situation.beneath();
       };
     }
@@ -284,13 +288,14 @@ public final class SituationTable {
             .filter(row -> row.situation.length() == Length.LONG)
             .toList();
     Stream<String> lasting = LASTING.stream().map(FaultKind::word);
-    for (String beneath :
-        Stream.concat(Stream.of(LAG, SUCCESSION, RECOVERY, RETURN), lasting).toList()) {
+    Stream<String> earlier = Stream.of(LAG, SUCCESSION, RECOVERY, RETURN, FRESH, SNAPSHOT);
+    for (String beneath : Stream.concat(earlier, lasting).toList()) {
+      Tier tier = beneath.equals(FRESH) || beneath.equals(SNAPSHOT) ? Tier.CHAIN : Tier.PAIR;
       for (Row single : singles) {
         Situation pair = single.situation.above(beneath);
         // A recovery is too short to wait for a client, so the kind must find the leader itself.
         (beneath.equals(RECOVERY) ? ofLeader(pair.fault()).findFirst() : Optional.of(single.kind))
-            .map(kind -> new Row(pair, Tier.PAIR, kind))
+            .map(kind -> new Row(pair, tier, kind))
             .filter(row -> subject.kinds.contains(row.firstKind()) && isPossible(pair))
             .ifPresent(row -> rows.put(pair, row));
       }
@@ -300,7 +305,7 @@ public final class SituationTable {
   private boolean isPossible(Situation pair) {
     boolean deposes = subject.ranked && subject.failsOver && !pair.hitsClient();
     return switch (pair.beneath()) {
-      case RECOVERY -> deposes && subject.pinned && pair.who() == Who.CLIENT;
+      case RECOVERY, FRESH, SNAPSHOT -> deposes && subject.pinned && pair.who() == Who.CLIENT;
       case RETURN -> deposes;
       case LAG, SUCCESSION -> deposes && subject.pinned;
       default -> !FaultKind.named(pair.beneath()).hitsClient() || pair.who() == Who.HOLDER;

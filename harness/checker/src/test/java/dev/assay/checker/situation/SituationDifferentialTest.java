@@ -56,12 +56,17 @@ final class SituationDifferentialTest {
         if (hitsReturnedLeader(fault, history)) {
           expected.merge(id + "/return", 1L, Long::sum);
         }
+        if (hitsFreshLeader(fault, faults, history, operations)) {
+          expected.merge(id + "/fresh", 1L, Long::sum);
+        }
       }
       assertThat(SituationRecogniser.count(history)).as("seed %d", seed).isEqualTo(expected);
       all.addAll(expected.keySet());
     }
-    assertThat(all).as("single situations").filteredOn(id -> !id.matches(".*/re\\w+")).hasSize(18);
-    assertThat(all).anyMatch(id -> id.endsWith("/recovery")).anyMatch(id -> id.endsWith("/return"));
+    assertThat(all).as("single situations").filteredOn(id -> !id.matches(".*/(re\\w+|fresh)")).hasSize(18);
+    for (String pair : List.of("/recovery", "/return", "/fresh")) {
+      assertThat(all).anyMatch(id -> id.endsWith(pair));
+    }
   }
 
   private static List<Entry> history(Random random, List<Fault> faults) {
@@ -80,6 +85,10 @@ final class SituationDifferentialTest {
   }
 
   private static void work(Story story, Map<Integer, Entry> open, Random random) {
+    if (random.nextInt(5) == 0) {
+      story.leads("n" + random.nextInt(1, 4));
+      return;
+    }
     for (int left = random.nextInt(30); left > 0; left--) {
       int client = random.nextInt(3);
       Entry asked = open.remove(client);
@@ -133,6 +142,22 @@ final class SituationDifferentialTest {
         && leaders.stream()
             .dropWhile(it -> !it.equals(fault.node))
             .anyMatch(it -> !it.equals(fault.node));
+  }
+
+  private static boolean hitsFreshLeader(
+      Fault fault, List<Fault> faults, List<Entry> history, List<Operation> operations) {
+    List<Fault> ofLeaders =
+        faults.stream()
+            .filter(it -> leaders(history.subList(0, it.begins)).getLast().equals(it.node))
+            .toList();
+    if (ofLeaders.indexOf(fault) < 1) {
+      return false;
+    }
+    Fault earlier = ofLeaders.get(ofLeaders.indexOf(fault) - 1);
+    return !earlier.node.equals(fault.node)
+        && operations.stream()
+            .filter(it -> it.succeeded("write") && it.asked.index() > earlier.begins)
+            .noneMatch(it -> it.doneAt() < fault.begins);
   }
 
   private static boolean isOn(Fault fault, Operation operation) {

@@ -1,4 +1,6 @@
 package dev.assay.checker.situation;
+import dev.assay.checker.invariant.NodeState;
+import java.util.function.UnaryOperator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,6 +120,33 @@ final class SituationRecogniserTest {
       assertThat(story.situations().stream().filter(it -> it.endsWith("/" + circumstance)))
           .hasSize(written ? 1 : 0);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 1, true", "n1, 0, false", "n2, 1, false"})
+  void aLeaderThatHasInstalledASnapshotMakesAPair(String node, String count, boolean pair) {
+    Story story = registers().state(node, NodeState.SNAPSHOTS_INSTALLED, count);
+    assertThat(recovered(story.inject("kill", "n1").ok(1, "write", "x")).situations())
+        .filteredOn(it -> it.endsWith("/snapshot"))
+        .hasSize(pair ? 1 : 0);
+  }
+
+  @Test
+  void aWaitWithoutAnyWriteStallsTheStepsUntilAWriteOrAHeal() {
+    Story story = registers().inject("clock-jump", "n2").inject("kill", "n1").heal();
+    long since = story.entries.getLast().time();
+    for (UnaryOperator<Story> relief :
+        List.<UnaryOperator<Story>>of(Story::heal, it -> it.ok(1, "write", "x"))) {
+      SituationRecogniser live = story.live();
+      live.giveUpRecovery(since);
+      assertThat(live.isStalled()).isTrue();
+      int seen = story.entries.size();
+      relief.apply(story).entries.subList(seen, seen + 2).forEach(live::accept);
+      assertThat(live.isStalled()).isFalse();
+    }
+    SituationRecogniser written = story.live();
+    written.giveUpRecovery(since);
+    assertThat(written.isStalled()).isFalse();
   }
 
   @Test

@@ -1,4 +1,5 @@
 package dev.assay.checker.situation;
+import dev.assay.checker.invariant.NodeState;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -46,6 +47,11 @@ final class Story {
 
   Story leads(String node) {
     return event(Events.LEADER, Map.of("node", node));
+  }
+
+  Story state(String node, String name, String value) {
+    Object state = NodeState.toValue(false, Map.of(name, value));
+    return add(Entry.line(0, EntryType.EVENT, new Actor.Node(node), Events.STATE, state));
   }
 
   Story event(String f, Map<String, ?> value) {

@@ -1,4 +1,5 @@
 package dev.assay.core.plan;
+import dev.assay.checker.situation.SituationRecogniser;
 
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.view.ClusterView;
@@ -7,7 +8,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/** The history shows what a fault has led to. A wait that times out only ends. */
+/** The history shows what a fault has led to. */
 public sealed interface Consequence extends Condition {
   String OUTLAST = "outlastMillis";
   String RECOVER = "recoverMillis";
@@ -44,7 +45,10 @@ public sealed interface Consequence extends Condition {
     }
   }
 
-  /** The service has returned after all healed faults, and clients have seen their results. */
+  /**
+   * The service has returned after all healed faults, and clients have seen their results. If no
+   * write succeeds during the whole wait, the step is missed, and so are those that follow at once.
+   */
   record Recovered(long withinMillis) implements Consequence {
     static final Spelling SPELLING =
         spelling(
@@ -55,12 +59,18 @@ public sealed interface Consequence extends Condition {
     @Override
     public void await(Scene scene, Runnable met) {
       ClusterView view = scene.view();
+      SituationRecogniser seen = view.situations();
+      long since = view.driver().now();
       Runnable ended =
           () -> {
-            view.situations().giveUpRecovery();
-            met.run();
+            seen.giveUpRecovery(since);
+            if (seen.isStalled()) {
+              scene.miss("the service had not returned");
+            } else {
+              met.run();
+            }
           };
-      poll(view, view.situations()::hasRecovered, view.driver().now() + mostNanos(0), ended);
+      poll(view, () -> seen.hasRecovered() || seen.isStalled(), since + mostNanos(0), ended);
     }
 
     @Override

@@ -31,7 +31,7 @@ public record CoverScope(
   private static final int MOST_LOCKS = 3;
 
   private static final Set<String> OVERLAPS =
-      Set.of(Situation.RECOVERY, Situation.LAG, Situation.SUCCESSION);
+      Set.of(Situation.RECOVERY, Situation.LAG, Situation.SUCCESSION, Situation.FRESH);
 
   /** The table of situations, in the order in which they are covered. */
   public List<Row> rows() {
@@ -100,6 +100,7 @@ public record CoverScope(
   public Optional<CoverRun> sample() {
     RandomGenerator random = new Seed(place.seed()).fork("situations").random();
     List<Row> rows = new ArrayList<>(rows());
+    rows.removeIf(row -> row.tier() == Tier.CHAIN);
     if (rows.isEmpty()) {
       return Optional.empty();
     }

@@ -1,4 +1,7 @@
 package dev.assay.search.protocol;
+import dev.assay.core.run.RunFiles;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 
 import dev.assay.batch.Shard;
 import dev.assay.batch.cover.CoverPlanner;
@@ -49,6 +52,7 @@ public final class CoveringTrials implements Generator {
   private final Map<String, Integer> attempts = new HashMap<>();
 
   private final Set<String> running = new HashSet<>();
+  private final Set<String> linked = new HashSet<>();
 
   public CoveringTrials(Target target, Shard shard, UnprovenFaults unproven) {
     this.target = target;
@@ -102,9 +106,17 @@ public final class CoveringTrials implements Generator {
   /** Whether a trial is aimed at situations that are neither required nor of holders. */
   public boolean isFurther(Job job) {
     return !target.scope().traits().hasHolders(job.trial().workload())
-        && planner.coverage.rows().stream()
-            .filter(row -> row.tier() != Tier.REQUIRED)
-            .anyMatch(row -> job.situations().contains(row.situation().id()));
+        && aims(job).anyMatch(row -> row.tier() != Tier.REQUIRED);
+  }
+
+  private Stream<Row> aims(Job job) {
+    return planner.coverage.rows().stream()
+        .filter(row -> job.situations().contains(row.situation().id()));
+  }
+
+  /** The folders to which the table links: those of the valid trials of required situations. */
+  public Set<String> linkedRuns() {
+    return Set.copyOf(linked);
   }
 
   private int attempts(String workload) {
@@ -146,7 +158,13 @@ public final class CoveringTrials implements Generator {
     if (outcome.status() == Status.VALID || outcome.status() == Status.INVALID) {
       tested.add(workload);
     }
-    // A search deletes the folders of its valid trials, so there are no reports to link to.
+    String report = "";
+    if (outcome.status() == Status.VALID
+        && !outcome.folder().isEmpty()
+        && aims(job).anyMatch(row -> row.tier() == Tier.REQUIRED)) {
+      linked.add(outcome.folder());
+      report = new RunFiles(Path.of(outcome.folder())).report().toString();
+    }
     planner.ended(
         new CoverResult(
             workload,
@@ -156,6 +174,6 @@ public final class CoveringTrials implements Generator {
             outcome.feedback().situations(),
             outcome.feedback().activity().proven().keySet(),
             outcome.millis(),
-            ""));
+            report));
   }
 }
