@@ -240,6 +240,13 @@
           <exclude>results/**</exclude>
         </excludes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../../examples/application</directory>
+        <targetPath>dev/assay/cli/run/application</targetPath>
+        <excludes>
+          <exclude>target/**</exclude>
+        </excludes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -1,13 +1,26 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.assay.plugin.NotDoneException;
+import dev.assay.plugin.app.Cache;
+import dev.assay.plugin.app.Discovery;
+import dev.assay.plugin.app.Elections;
+import dev.assay.plugin.app.Hold;
+import dev.assay.plugin.app.Leadership;
+import dev.assay.plugin.app.Locks;
+import dev.assay.plugin.app.ReadWriteLocks;
+import dev.assay.plugin.app.Semaphores;
+import dev.assay.plugin.app.Servers;
+import dev.assay.plugin.app.Supports;
+import dev.assay.plugin.app.Supports.Habit;
 import java.io.IOException;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
@@ -22,7 +35,6 @@ import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.framework.recipes.locks.Lease;
 import org.apache.curator.framework.recipes.nodes.PersistentNode;
-import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.CreateMode;
@@ -31,177 +43,146 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Curator's recipes, used as its manual advises. */
-public final class CuratorRecipes {
-  private final CuratorFramework zk =
-      CuratorFrameworkFactory.builder()
-          .connectString(System.getenv("ASSAY_ADDRESS"))
-          .ensembleTracker(false)
-          .sessionTimeoutMs(3_000)
-          .connectionTimeoutMs(1_000)
-          .retryPolicy(new ExponentialBackoffRetry(100, 3))
-          .build();
-
-  private final AtomicInteger lostSessions = new AtomicInteger();
-  private final Map<String, Watched> caches = new HashMap<>();
-  private volatile boolean connected;
-
-  /** What the client holds or stands for, whether it still does, and the wait for its turn. */
-  private AutoCloseable held = () -> {};
-
-  private BooleanSupplier valid = () -> false;
-  private Turn turn = millis -> false;
-
-  private interface Turn {
-    boolean await(long millis) throws InterruptedException;
-  }
+@Supports({Habit.CANCELLATION, Habit.REENTRANCY, Habit.SHARING})
+public final class CuratorRecipes
+    implements Locks, ReadWriteLocks, Semaphores, Elections, Discovery, Cache {
+  private final CuratorFramework zk;
+  private final boolean latch;
+  private final AtomicInteger disconnections = new AtomicInteger();
+  private final Map<String, InterProcessMutex> mutexes = new ConcurrentHashMap<>();
+  private final Map<String, InterProcessReadWriteLock> readWrite = new ConcurrentHashMap<>();
+  private final Map<String, Watched> caches = new ConcurrentHashMap<>();
 
   private record Watched(CuratorCache cache, CountDownLatch loaded) {}
 
-  private CuratorRecipes() {
+  public CuratorRecipes(Servers servers) {
+    latch = servers.setting("elector").equals("latch");
+    zk =
+        CuratorFrameworkFactory.builder()
+            .connectString(servers.connectString())
+            .sessionTimeoutMs((int) servers.lease().toMillis())
+            .connectionTimeoutMs(1_000)
+            .retryPolicy(new ExponentialBackoffRetry(100, 3))
+            .build();
     zk.getConnectionStateListenable()
-        .addListener((client, state) -> {
-          lostSessions.addAndGet(state == ConnectionState.LOST ? 1 : 0);
-          connected = state.isConnected();
-        });
+        .addListener((_, state) -> disconnections.addAndGet(state.isConnected() ? 0 : 1));
     zk.start();
   }
 
-  public static void main(String[] arguments) throws IOException {
-    CuratorRecipes[] recipes = {null};
-    Protocol.serve(
-        "acquire acquire-permit acquire-read acquire-write alive release campaign lead resign"
-            + " announce withdraw discover configure view",
-        (f, request) -> {
-          recipes[0] = recipes[0] == null ? new CuratorRecipes() : recipes[0];
-          return recipes[0].perform(f, "/" + request.key(), request);
-        });
+  @Override
+  public Optional<Hold> acquire(String name, Duration wait) throws Exception {
+    return lock(mutexes.computeIfAbsent("/" + name, path -> new InterProcessMutex(zk, path)), wait);
   }
 
-  private String perform(String f, String path, Protocol.Request request) throws Exception {
-    return switch (f) {
-      case "acquire" -> lock(new InterProcessMutex(zk, path), request);
-      case "acquire-read" -> lock(new InterProcessReadWriteLock(zk, path).readLock(), request);
-      case "acquire-write" -> lock(new InterProcessReadWriteLock(zk, path).writeLock(), request);
-      case "acquire-permit" -> permit(path, request);
-      case "campaign" ->
-          System.getenv("ASSAY_SET_ELECTOR").equals("latch") ? latch(path) : selector(path);
-      case "lead" -> turn.await(request.waitMillis()) ? Protocol.OK : Protocol.HELD;
-      case "announce" -> announce(path + "/" + request.value());
-      case "alive" -> valid.getAsBoolean() ? Protocol.OK : Protocol.EXPIRED;
-      case "release", "resign", "withdraw" -> release();
-      case "discover", "view" -> look(f, path);
-      case "configure" -> configure(path, request.value());
-      default ->
-          Protocol.fail(
-              zk.blockUntilConnected(2_000, MILLISECONDS) ? "unsupported" : "no connection");
-    };
+  @Override
+  public Optional<Hold> acquireRead(String name, Duration wait) throws Exception {
+    return lock(readWrite(name).readLock(), wait);
   }
 
-  private String lock(InterProcessLock lock, Protocol.Request request) throws Exception {
-    int lost = lostSessions.get();
-    return lock.acquire(request.waitMillis(), MILLISECONDS)
-        ? holding(lock::release, lost)
-        : Protocol.HELD;
+  @Override
+  public Optional<Hold> acquireWrite(String name, Duration wait) throws Exception {
+    return lock(readWrite(name).writeLock(), wait);
   }
 
-  private String permit(String path, Protocol.Request request) throws Exception {
-    int lost = lostSessions.get();
-    var semaphore = new InterProcessSemaphoreV2(zk, path, request.permits());
-    Lease lease = semaphore.acquire(request.waitMillis(), MILLISECONDS);
-    return lease == null ? Protocol.HELD : holding(lease, lost);
+  private InterProcessReadWriteLock readWrite(String name) {
+    return readWrite.computeIfAbsent("/" + name, path -> new InterProcessReadWriteLock(zk, path));
+  }
+
+  private Optional<Hold> lock(InterProcessLock lock, Duration wait) throws Exception {
+    int before = disconnections.get();
+    return lock.acquire(wait.toMillis(), MILLISECONDS)
+        ? holding(lock::release, before)
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<Hold> acquirePermit(String name, int permits, Duration wait) throws Exception {
+    int before = disconnections.get();
+    Lease lease =
+        new InterProcessSemaphoreV2(zk, "/" + name, permits).acquire(wait.toMillis(), MILLISECONDS);
+    return lease == null ? Optional.empty() : holding(lease, before);
   }
 
   /** These recipes leave it to the application to watch the connection. */
-  private String holding(AutoCloseable lock, int lost) {
-    held = lock;
-    valid = () -> connected && lostSessions.get() == lost;
-    return Protocol.OK;
+  private Optional<Hold> holding(AutoCloseable release, int disconnectionsBefore) {
+    return Optional.of(Hold.of(() -> disconnections.get() == disconnectionsBefore, release));
   }
 
-  /** The recipes go on deleting their znodes in the background, so they are closed only once. */
-  private String release() throws Exception {
-    AutoCloseable closing = held;
-    held = () -> {};
-    valid = () -> false;
-    closing.close();
-    return Protocol.OK;
+  @Override
+  public AutoCloseable campaign(String name, Leadership leadership) throws Exception {
+    return latch ? latch("/" + name, leadership) : selector("/" + name, leadership);
   }
 
-  private String latch(String path) throws Exception {
-    var latch = new LeaderLatch(zk, path);
-    held = latch;
-    // A latch regains the leadership by itself, but that is another term.
-    var interrupted = new AtomicBoolean();
-    latch.addListener(
+  private LeaderLatch latch(String path, Leadership leadership) throws Exception {
+    var candidate = new LeaderLatch(zk, path);
+    candidate.addListener(
         new LeaderLatchListener() {
           @Override
-          public void isLeader() {}
+          public void isLeader() {
+            leadership.gained();
+          }
 
           @Override
           public void notLeader() {
-            interrupted.set(true);
+            leadership.lost();
           }
         });
-    valid = () -> latch.hasLeadership() && !interrupted.get();
-    turn =
-        millis -> {
-          interrupted.set(false);
-          return latch.await(millis, MILLISECONDS);
-        };
-    latch.start();
-    return Protocol.OK;
+    candidate.start();
+    return candidate;
   }
 
-  private String selector(String path) {
-    var elected = new CountDownLatch(1);
-    var deposed = new AtomicBoolean();
+  private LeaderSelector selector(String path, Leadership leadership) {
     var listener =
         new LeaderSelectorListenerAdapter() {
           @Override
           public void takeLeadership(CuratorFramework client) throws InterruptedException {
             try {
-              elected.countDown();
+              leadership.gained();
               new CountDownLatch(1).await();
             } finally {
-              deposed.set(true);
+              leadership.lost();
             }
           }
         };
     var selector = new LeaderSelector(zk, path, listener);
-    held = selector;
-    valid = () -> !deposed.get();
-    turn = millis -> elected.await(millis, MILLISECONDS);
     selector.autoRequeue();
     selector.start();
-    return Protocol.OK;
+    return selector;
   }
 
   /** A PersistentNode creates its znode again after an expiry, so the member stays alive. */
-  private String announce(String path) throws Exception {
-    var node = new PersistentNode(zk, CreateMode.EPHEMERAL, false, path, new byte[0]);
-    held = node;
-    valid = () -> true;
+  @Override
+  public Hold announce(String group, String member) throws Exception {
+    var node =
+        new PersistentNode(
+            zk, CreateMode.EPHEMERAL, false, "/" + group + "/" + member, new byte[0]);
     node.start();
     if (!node.waitForInitialCreate(3_000, MILLISECONDS)) {
+      node.close();
       throw new IOException("the znode was not created in time");
     }
-    return Protocol.OK;
+    return Hold.of(() -> true, node);
   }
 
-  private String look(String f, String path) throws InterruptedException {
+  @Override
+  public Collection<String> discover(String group) throws Exception {
+    return loaded("/" + group).stream()
+        .filter(it -> !it.getPath().equals("/" + group))
+        .map(it -> ZKPaths.getNodeFromPath(it.getPath()))
+        .toList();
+  }
+
+  @Override
+  public String view(String key) throws Exception {
+    return loaded("/" + key).get("/" + key).map(it -> new String(it.getData(), UTF_8)).orElse(null);
+  }
+
+  private CuratorCache loaded(String path) throws InterruptedException, NotDoneException {
     Watched watched = caches.computeIfAbsent(path, this::watch);
     if (!watched.loaded.await(500, MILLISECONDS)) {
-      return Protocol.fail("the cache is not loaded");
+      throw new NotDoneException("the cache is not loaded");
     }
-    if (f.equals("view")) {
-      return Protocol.ok(
-          watched.cache.get(path).map(it -> new String(it.getData(), UTF_8)).orElse("null"));
-    }
-    return Protocol.ok(
-        watched.cache.stream()
-            .filter(it -> !it.getPath().equals(path))
-            .map(it -> ZKPaths.getNodeFromPath(it.getPath()))
-            .toList());
+    return watched.cache;
   }
 
   private Watched watch(String path) {
@@ -216,23 +197,23 @@ public final class CuratorRecipes {
   }
 
   /** Bypasses Curator, whose retry could write a value again after a later one. */
-  private String configure(String path, String value) throws Exception {
+  @Override
+  public void configure(String key, String value) throws Exception {
     if (!zk.blockUntilConnected(1_000, MILLISECONDS)) {
-      return Protocol.fail("no connection");
+      throw new NotDoneException("no connection");
     }
     ZooKeeper plain = zk.getZookeeperClient().getZooKeeper();
     try {
-      if (value.equals("null")) {
-        plain.delete(path, -1);
+      if (value == null) {
+        plain.delete("/" + key, -1);
       } else {
-        plain.setData(path, value.getBytes(UTF_8), -1);
+        plain.setData("/" + key, value.getBytes(UTF_8), -1);
       }
     } catch (KeeperException.NoNodeException absent) {
-      if (!value.equals("null")) {
+      if (value != null) {
         plain.create(
-            path, value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            "/" + key, value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       }
     }
-    return Protocol.OK;
   }
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -43,7 +44,7 @@ func main() {
 	fmt.Println(`{"operations":["acquire","acquire-read","acquire-write","alive","release","campaign",` +
 		`"lead","resign","announce","withdraw","discover","configure","view"]}`)
 	etcd, err := clientv3.New(clientv3.Config{
-		Endpoints:         []string{os.Getenv("ASSAY_ADDRESS")},
+		Endpoints:         strings.Split(os.Getenv("ASSAY_ADDRESSES"), ","),
 		DialKeepAliveTime: 10 * time.Second,
 		Logger:            zap.NewNop(),
 		// By default, gRPC waits up to two minutes between its attempts to reconnect.

@@ -14,7 +14,7 @@ hooks:
 client:
   program: >
     exec java -Xmx96m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
-    -cp "lib/$ASSAY_SET_RELEASE/*:lib/$ASSAY_SET_RELEASE" Fabric8Elector
+    -cp "lib/$ASSAY_SET_RELEASE/*" Fabric8Elector
 claims:
   lease: 4s
   loss-noticed-within: 1s

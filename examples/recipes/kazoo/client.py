@@ -18,7 +18,7 @@ FOR_EVER = {"max_tries": -1, "max_delay": 0.3}
 
 class Recipes:
     def __init__(self) -> None:
-        self.zk = KazooClient(os.environ["ASSAY_ADDRESS"], timeout=2, connection_retry=FOR_EVER, command_retry=FOR_EVER)
+        self.zk = KazooClient(os.environ["ASSAY_ADDRESSES"], timeout=2, connection_retry=FOR_EVER, command_retry=FOR_EVER)
         self.interrupted = False
         self.give_up: Callable[[], object] = bool
         self.elected = threading.Event()

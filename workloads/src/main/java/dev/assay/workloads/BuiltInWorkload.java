@@ -2,6 +2,7 @@ package dev.assay.workloads;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.judge.WorkloadCheckers;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Arguments;
@@ -26,6 +27,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -272,8 +274,18 @@ public abstract class BuiltInWorkload
 
   /** The main generator if it {@link #holdsLeases}. */
   Generator leases(Seed seed, LeaseGenerator.Use use, int clients, int locks, int permits) {
-    return LeaseGenerator.of(
-        seed, new LeaseGenerator.Setting(use, clients, locks, permits, pace()));
+    var setting = new LeaseGenerator.Setting(use, clients, locks, permits, pace());
+    return HabitGenerator.of(seed, setting, Habit.among(chosen));
+  }
+
+  /** The extras of a workload with holders that can have these habits. */
+  static List<String> leasesWith(Habit... habits) {
+    return Stream.concat(Stream.of(LEASES), Stream.of(habits).map(Habit::word)).toList();
+  }
+
+  @Override
+  public boolean sharesPrograms() {
+    return holdsLeases() && chosen.contains(Habit.SHARING.word());
   }
 
   /** The number of independent locks or elections that this many clients use; at least one. */

@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
@@ -39,7 +40,7 @@ public final class CacheWorkload extends BuiltInWorkload {
         "Change keys that every client follows with a watch or a cache; needs a lease";
     draft.calls = Calls.VIEWS;
     draft.needs = draft.operations;
-    draft.extras = List.of(LEASES);
+    draft.extras = leasesWith(Habit.SHARING, Habit.POOL);
     draft.reads = List.of(VIEW);
     draft.suiteFaults =
         List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);

@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.plan.Amid;
@@ -46,7 +47,7 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
     draft.description = "Announce members that end with their lease, and list them; needs a lease";
     draft.calls = Calls.VIEWS;
     draft.needs = draft.operations;
-    draft.extras = List.of(LEASES);
+    draft.extras = leasesWith(Habit.SHARING, Habit.POOL);
     draft.reads = List.of(ALIVE, DISCOVER);
     draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
     super(draft);

@@ -3,6 +3,7 @@ package dev.assay.workloads;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.lease.Habit;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.WorkloadTracker;
@@ -57,7 +58,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
         "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
             + " epoch (term)";
     draft.calls = Calls.LOCKS;
-    draft.extras = List.of(LEASES);
+    draft.extras = leasesWith(Habit.SHARING, Habit.POOL, Habit.QUIET, Habit.RACES);
     draft.afterCrash =
         (seed, _, first) ->
             new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);

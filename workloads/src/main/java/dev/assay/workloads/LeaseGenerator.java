@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
@@ -541,7 +542,10 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   }
 
   private Life released(Life life, Entry entry, long now, long soon) {
-    boolean answered = entry.type() == EntryType.OK || Boolean.TRUE.equals(entry.answered());
+    boolean answered =
+        entry.type() == EntryType.OK
+            || Boolean.TRUE.equals(entry.answered())
+            || Habit.CANCELLED.equals(entry.error());
     if (!answered && now < Math.max(life.untilNanos, run.calmNanos) + deadlineNanos()) {
       return life.due(soon);
     }

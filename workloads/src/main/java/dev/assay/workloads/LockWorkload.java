@@ -4,6 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.lease.Habit;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.WorkloadTracker;
@@ -68,7 +69,7 @@ public class LockWorkload extends BuiltInWorkload {
   private LockWorkload(WorkloadDescriptor.Draft draft, boolean fenced) {
     draft.calls = Calls.LOCKS;
     draft.clientsPerLock = 3;
-    draft.extras = List.of(LEASES);
+    draft.extras = leasesWith(Habit.values());
     draft.afterCrash = (seed, _, first) -> new LockGenerator(new Dice(seed), 1, first, Map.of());
     super(draft);
     this.fenced = fenced;

@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.core.spi.Operation;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,5 +25,17 @@ final class Maps {
     Map<K, V> copy = new TreeMap<>(map);
     copy.compute(key, (_, _) -> value);
     return Collections.unmodifiableMap(copy);
+  }
+
+  /** The fields of an operation whose value is a map. */
+  static Map<?, ?> of(Operation operation) {
+    return operation.value() instanceof Map<?, ?> fields ? fields : Map.of();
+  }
+
+  /** That operation with one more field. */
+  static Operation with(Operation operation, String name, Object value) {
+    Map<Object, Object> fields = new LinkedHashMap<>(of(operation));
+    fields.put(name, value);
+    return new Operation(operation.f(), operation.key(), fields);
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
@@ -18,7 +19,6 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
   private SharedLockWorkload(WorkloadDescriptor.Draft draft) {
     draft.calls = Calls.SHARED_LOCKS;
     draft.clientsPerLock = CLIENTS_PER_LOCK;
-    draft.extras = List.of(LEASES);
     draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
     super(draft);
   }
@@ -31,6 +31,8 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
               "semaphore", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
       draft.description = "Acquire and release the permits of semaphores; needs a lease";
       draft.needs = List.of("acquire-permit", "alive", LockWorkload.RELEASE);
+      draft.extras =
+          leasesWith(Habit.CANCELLATION, Habit.SHARING, Habit.POOL, Habit.QUIET, Habit.RACES);
       super(draft);
     }
 
@@ -54,6 +56,7 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
               "rw-lock", LockWorkload.ACQUIRE, LockWorkload.ALIVE, LockWorkload.RELEASE);
       draft.description = "Acquire and release read/write locks; needs a lease";
       draft.needs = List.of("acquire-read", "acquire-write", "alive", LockWorkload.RELEASE);
+      draft.extras = leasesWith(Habit.values());
       super(draft);
     }
 

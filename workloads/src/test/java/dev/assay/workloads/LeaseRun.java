@@ -37,6 +37,7 @@ final class LeaseRun {
   final List<Entry> history = new ArrayList<>();
   long leaseMillis = 2_000;
   double rate;
+  List<String> extras = List.of();
   int clients = CLIENTS;
 
   /** The length of the main phase, if it is not 300 leases. */
@@ -131,7 +132,7 @@ final class LeaseRun {
             driver,
             new QuietCluster(driver),
             _ -> new VirtualRun.NoNemesis(),
-            Workloads.named(name).leasing(lease, RECOVERY_MILLIS),
+            Workloads.named(name).with(extras).leasing(lease, RECOVERY_MILLIS),
             (process, _) -> others == null ? new Locks(process) : others.apply(process),
             history::add);
     RunnerSettings settings =

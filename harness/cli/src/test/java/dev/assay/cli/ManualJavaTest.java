@@ -29,19 +29,28 @@ final class ManualJavaTest {
   @Test
   void theCodeBlocksAndTheExamplesCompile(@TempDir Path classes) throws IOException {
     List<JavaFileObject> sources = new ArrayList<>();
+    String quoted = examples().stream().map(ManualJavaTest::text).collect(joining("\n"));
     for (Path page : manual()) {
       for (MatchResult block : find("(?sm)^ *```java\n(.*?)^ *```$", text(page))) {
-        sources.add(source(page + "/Block" + sources.size() + ".java", unit(block)));
+        if (!quoted.contains(block.group(1).strip())) {
+          sources.add(source(page + "/Block" + sources.size() + ".java", unit(block)));
+        }
       }
     }
     assertThat(sources).hasSizeGreaterThanOrEqualTo(5);
-    assertThat(examples()).hasSizeGreaterThanOrEqualTo(4);
-    examples().forEach(file -> sources.add(source(file.toString(), text(file))));
+    // The release tier builds the others, with the libraries that they test.
+    List<Path> examples =
+        examples().stream()
+            .filter(file ->
+                !file.startsWith("examples/recipes") && !file.startsWith("examples/application"))
+            .toList();
+    assertThat(examples).hasSizeGreaterThanOrEqualTo(4);
+    examples.forEach(file -> sources.add(source(file.toString(), text(file))));
 
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter messages = new StringWriter();
     String siblings =
-        examples().stream()
+        examples.stream()
             .map(file -> TREE.root().resolve(file).toString())
             .map(file -> file.replaceFirst("(/src/\\w+/java)/.*|/[^/]*$", "$1"))
             .collect(joining(":"));

@@ -117,7 +117,7 @@ final class RaftJavaIT {
     return said.text();
   }
 
-  private static List<Path> files(Path project) throws IOException {
+  static List<Path> files(Path project) throws IOException {
     try (Stream<Path> all = Files.walk(project)) {
       return all.filter(Files::isRegularFile)
           .map(project::relativize)

@@ -49,7 +49,15 @@ final class RecipesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"curator, 6", "kazoo, 6", "spring-redis, 1", "fabric8, 1", "kubernetes-java, 1"})
+  @CsvSource({
+    "curator, 6",
+    "kazoo, 6",
+    "spring-redis, 2",
+    "redisson, 2",
+    "redis-semaphore, 2",
+    "fabric8, 1",
+    "kubernetes-java, 1"
+  })
   void aLibraryPassesTry(String name, int workloads) throws Exception {
     assertPasses("examples/recipes/prepare " + name, "recipes/" + name + "/assay.yaml", workloads);
   }

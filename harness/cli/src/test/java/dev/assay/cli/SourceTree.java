@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The files of the project that people write, without what a build or a run leaves. */
 record SourceTree(Path root, List<Path> files) {
-  private static final Set<String> SKIPPED = Set.of("target", ".git", "results");
+  private static final Set<String> SKIPPED = Set.of("target", "lib", ".git", "results");
   private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
   /** Looks upwards from the folder that the test runs in for the project's own {@code pom.xml}. */

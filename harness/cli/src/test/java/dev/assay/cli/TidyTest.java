@@ -58,6 +58,8 @@ final class TidyTest {
           "the delay of a link, which is time and nothing else",
           "dev.assay.cluster.fault.ProxyBypass",
           "the interval between two samples of sockets",
+          "dev.assay.cli.RedisLocks",
+          "the polls of a lock library under test",
           ".Server",
           "the keep-alives and reconnects of the MicroRaft example",
           "dev.assay.cluster.fault.Pause",

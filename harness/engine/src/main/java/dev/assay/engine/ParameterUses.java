@@ -16,6 +16,7 @@ import static dev.assay.history.fault.FaultKind.POWER_LOSS;
 import static dev.assay.history.fault.FaultKind.RESET;
 import static dev.assay.history.fault.FaultKind.TRUNCATE;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.verdict.Words;
 import dev.assay.cluster.fault.MembershipFaults;
 import dev.assay.core.fault.FaultAction;
@@ -55,6 +56,7 @@ final class ParameterUses {
           Map.entry(FaultAction.AT, OF_DISK_CALL),
           Map.entry(FaultAction.AFTER, OF_DISK_CALL),
           Map.entry(FaultAction.SPARE, new Use("\\d{1,2}", FaultKind.CLIENT_LOST_REPLY)),
+          Map.entry(Habit.ONE_CONNECTION, new Use(FLAG, FaultKind.CLIENT_DELAY)),
           Map.entry(FaultAction.SUDDEN, new Use(FLAG, POWER_LOSS)),
           Map.entry(FaultAction.LOSE_ALL, new Use(FLAG, POWER_LOSS)),
           Map.entry(FaultAction.ZEROS, new Use(FLAG, POWER_LOSS)),

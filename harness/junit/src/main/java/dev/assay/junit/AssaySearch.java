@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Marks a test that searches a described server for bugs, with {@code assay explore} in a process
- * of its own. The method is called only if the search has no finding and has tested enough to
- * count; otherwise the test fails.
+ * Marks a test that searches a described server or a class for bugs, with {@code assay explore} in
+ * a process of its own. The method is called only if the search has no finding and has tested
+ * enough to count; otherwise the test fails.
  *
  * <p>The property {@code assay.home} or the variable {@code ASSAY_HOME} must locate Assay.
  */
@@ -27,7 +27,19 @@ public @interface AssaySearch {
    * The path of a description file (docs/reference/description.md), relative to the working
    * directory.
    */
-  String file();
+  String file() default "";
+
+  /** Instead of a file, these are as in {@link AssayTest#client}. */
+  Class<?> client() default void.class;
+
+  String system() default "";
+
+  String lease() default "";
+
+  String[] claims() default {};
+
+  /** Each {@code key=value}. */
+  String[] settings() default {};
 
   /** How long the search runs: {@code 90s}, {@code 3m}, {@code 1h}. */
   String timeBudget();

@@ -33,10 +33,20 @@ public @interface AssayTest {
   Class<? extends OwnServer> server() default OwnServer.class;
 
   /**
-   * How long a lease or session of the {@link #server} lasts, such as {@code 2s}. It overrides
-   * {@link OwnServer#lease}.
+   * Your code that uses the {@link #system}: a class that implements a job of {@code
+   * dev.assay.plugin.app}, such as {@code Locks}. Assay then runs in a process of its own, so the
+   * method can take no {@link AssayRun}.
+   */
+  Class<?> client() default void.class;
+
+  /**
+   * How long a lease or session lasts, such as {@code 3s}. For a {@link #client}, the default is 2
+   * s. For a {@link #server}, it overrides {@link OwnServer#lease}.
    */
   String lease() default "";
+
+  /** A {@link #client}'s other claims, such as {@code loss-noticed-within=1s}. */
+  String[] claims() default {};
 
   /**
    * The path of a description file (docs/reference/description.md), relative to the working
@@ -44,10 +54,10 @@ public @interface AssayTest {
    */
   String file() default "";
 
-  /** A built-in system: {@code reference}, {@code zookeeper}, {@code etcd}. */
+  /** A built-in system: {@code reference}, {@code zookeeper}, {@code etcd}, {@code redis}. */
   String system() default "";
 
-  /** {@code process}, {@code docker} or {@code sim}. */
+  /** A value of {@code --cluster}, such as {@code process} or {@code virtual}. */
   String cluster() default "";
 
   int nodes() default 0;
@@ -83,7 +93,7 @@ public @interface AssayTest {
   /** A seeded bug of the reference server. */
   String bug() default "";
 
-  /** Settings of the server, each {@code key=value}. */
+  /** Settings of the server or the {@link #client}, each {@code key=value}. */
   String[] settings() default {};
 
   /** The output folder for runs. */

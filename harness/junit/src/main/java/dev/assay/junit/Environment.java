@@ -1,11 +1,13 @@
 package dev.assay.junit;
 
-import dev.assay.cluster.EnvironmentException;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Decides a test's outcome when this machine lacks a prerequisite. */
+/** Decides a test's outcome when it cannot run. */
 final class Environment {
   /** With {@code false}, the test is skipped. It overrides the variable {@code ASSAY_REQUIRE}. */
   static final String REQUIRE = "assay.require";
@@ -13,7 +15,7 @@ final class Environment {
   private Environment() {}
 
   /** Fails the test, or skips it if the build has asked for that. */
-  static RuntimeException absent(EnvironmentException lacking, ExtensionContext context) {
+  static RuntimeException absent(IOException lacking, ExtensionContext context) {
     String required =
         context
             .getConfigurationParameter(REQUIRE)
@@ -25,5 +27,15 @@ final class Environment {
           lacking);
     }
     return new TestAbortedException(lacking.getMessage(), lacking);
+  }
+
+  /** The failure for a mistake in the test's attributes. */
+  static RuntimeException invalid(RuntimeException wrong, ExtensionContext context) {
+    Method method = context.getRequiredTestMethod();
+    return new ExtensionConfigurationException(
+        "@AssayTest %s.%s: %s"
+            .formatted(
+                method.getDeclaringClass().getSimpleName(), method.getName(), wrong.getMessage()),
+        wrong);
   }
 }

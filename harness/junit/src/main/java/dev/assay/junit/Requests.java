@@ -10,33 +10,18 @@ import dev.assay.plugin.OwnServer;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The run requests of a test; {@code again} followed by a seed is the command to repeat it. */
-record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnServer server) {
-  /** The property that overrides the annotation's seeds. */
-  static final String SEEDS = "assay.seeds";
-
-  private static final int MOST_RUNS = 1_000;
-
+record Requests(AssayTest test, String again, @Nullable OwnServer server) {
   /** Throws {@link UsageException} for an invalid attribute. */
-  static Requests of(AssayTest test, ExtensionContext context) {
-    String again = again(context);
-    List<Long> seeds =
-        context
-            .getConfigurationParameter(SEEDS)
-            .filter(text -> !text.isBlank())
-            .map(Requests::parsed)
-            .orElseGet(() -> seeds(test));
-    return new Requests(test, seeds, again, server(test));
+  static Requests of(AssayTest test, String again) {
+    UsageException.refuse(test.claims().length > 0, "claims needs client");
+    return new Requests(test, again, server(test));
   }
 
   /** The request for this seed, as the command line would build it. */
@@ -84,28 +69,12 @@ record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnSer
     return settings;
   }
 
-  private static List<Long> parsed(String text) {
-    try {
-      return Stream.of(text.split(",")).map(String::strip).map(Long::valueOf).toList();
-    } catch (NumberFormatException malformed) {
-      throw new UsageException("%s must be a list of numbers, not %s".formatted(SEEDS, text));
-    }
-  }
-
-  private static List<Long> seeds(AssayTest test) {
-    if (test.seeds().length > 0) {
-      return LongStream.of(test.seeds()).boxed().toList();
-    }
-    int runs = UsageException.within("runs", test.runs(), 1, MOST_RUNS);
-    return new SecureRandom().ints(runs, 0, Integer.MAX_VALUE).mapToObj(Long::valueOf).toList();
-  }
-
   private static @Nullable OwnServer server(AssayTest test) {
     if (test.server() == OwnServer.class) {
       UsageException.refuse(
           !test.lease().isEmpty(),
-          "lease needs server: a description has claims.lease, and a built-in client knows its"
-              + " own");
+          "lease needs server or client: a description has claims.lease, and a built-in client"
+              + " knows its own");
       return null;
     }
     if (!test.system().isEmpty() || !test.file().isEmpty()) {
@@ -128,12 +97,5 @@ record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnSer
           "%s needs an accessible constructor without parameters: %s"
               .formatted(server.getName(), none));
     }
-  }
-
-  private static String again(ExtensionContext context) {
-    String name = context.getRequiredTestClass().getName();
-    String test = name + "#" + context.getRequiredTestMethod().getName();
-    String which = name.endsWith("IT") ? "mvn verify -Dit.test='" : "mvn test -Dtest='";
-    return which + test + "' -D" + SEEDS + "=";
   }
 }

@@ -5,10 +5,15 @@ import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.define.RunRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +36,32 @@ import org.opentest4j.TestAbortedException;
 record SeededTest(AssayTest test, TestDefinition definition, Path out, String again)
     implements TestTemplateInvocationContext, BeforeTestExecutionCallback, ParameterResolver {
   private static final Namespace RUNS = Namespace.create(SeededTest.class);
+
+  /** One for each seed and workload. */
+  static List<TestTemplateInvocationContext> all(
+      AssayTest test, Seeds seeds, ExtensionContext context) {
+    // The Testcontainers module stores the containers here.
+    UsersContainers declared =
+        context.getStore(Namespace.GLOBAL).get(UsersContainers.class, UsersContainers.class);
+    List<TestTemplateInvocationContext> all = new ArrayList<>();
+    try {
+      Requests requests = Requests.of(test, seeds.again());
+      for (long seed : seeds.all()) {
+        RunRequest request = requests.request(seed);
+        request.containers = declared;
+        for (TestDefinition definition : request.tests()) {
+          all.add(new SeededTest(test, definition, Path.of(test.out()), seeds.again()));
+        }
+      }
+      return all;
+    } catch (UsageException wrong) {
+      throw Environment.invalid(wrong, context);
+    } catch (EnvironmentException lacking) {
+      throw Environment.absent(lacking, context);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
 
   @Override
   public String getDisplayName(int index) {

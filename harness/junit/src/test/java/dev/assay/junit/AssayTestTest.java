@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.plugin.OwnServer;
+import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -63,6 +66,15 @@ final class AssayTestTest {
         seeds = 7,
         unknown = WhenUnknown.ABORT)
     void tooShortAndSkipped() {}
+
+    @AssayTest(client = String.class)
+    void aClientWithoutASystem() {}
+
+    @AssayTest(system = "zookeeper", client = String.class, claims = "never")
+    void aClaimWithoutAValue() {}
+
+    @AssayTest(cluster = "sim", claims = "handover=1s")
+    void aClaimWithoutAClient() {}
   }
 
   @Test
@@ -122,6 +134,39 @@ final class AssayTestTest {
     Path file = Path.of(report.group(1));
     assertThat(file).isAbsolute();
     assertThat(Files.exists(file)).isTrue();
+  }
+
+  @Test
+  void theMistakesOfATestWithAClientAreNamed() {
+    Map.of(
+            "aClientWithoutASystem",
+            "client needs system",
+            "aClaimWithoutAValue",
+            "must be key=value, not never",
+            "aClaimWithoutAClient",
+            "claims needs client")
+        .forEach((method, advice) ->
+            assertThat(Ran.method(Examples.class, method).message()).contains(advice));
+  }
+
+  @Test
+  void theDescriptionOfAClientKeepsTextAsTextAndHasNoValuesOfSettings(@TempDir Path folder)
+      throws IOException {
+    var application =
+        new Application(
+            "etcd",
+            AssayTestTest.class,
+            "",
+            List.of("recovery=9s"),
+            List.of("token=it's secret", "etcd.a=b"));
+    assertThat(application.description())
+        .contains("name: assay-test-test", "'token': ''")
+        .doesNotContain("secret", "etcd.a");
+    assertThat(
+            Description.read(
+                    Files.writeString(folder.resolve("assay.yaml"), application.description()))
+                .isStock())
+        .isTrue();
   }
 
   @Test

@@ -21,6 +21,9 @@ public final class NotDoneException extends IOException {
   /** The client's lease or connection has ended, and with it its lock or candidacy. */
   public static final String EXPIRED = "expired";
 
+  /** The client has given the operation up, as it was asked to. */
+  public static final String CANCELLED = "cancelled";
+
   /** The refusals of a working server. */
   public static final Set<String> REFUSALS = Set.of(MISMATCH, CONTENDED, HELD, FENCED, EXPIRED);
 

@@ -8,9 +8,11 @@ import dev.assay.plugin.program.ReportedError;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
@@ -32,14 +34,21 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   private final ClientProcess process;
 
-  /** How long the current operation may wait for a lock; 0 if it is no such request. */
-  private volatile long patienceMillis;
+  /** The fields that each operation has, and those that only the next one has in addition. */
+  private final Map<String, Long> usual;
+
+  private final Map<String, Long> next = new ConcurrentHashMap<>();
 
   private volatile UnaryOperator<String> names = UnaryOperator.identity();
 
   /** Internal: use {@link #start}. */
   public ProgramClient(ClientProcess process) {
+    this(process, Map.of());
+  }
+
+  private ProgramClient(ClientProcess process, Map<String, Long> usual) {
     this.process = process;
+    this.usual = usual;
   }
 
   /**
@@ -47,10 +56,17 @@ public final class ProgramClient implements OwnClient, OperationClient {
    * read, so that startup does not count toward an operation. Throws if either fails.
    */
   public static ProgramClient start(String address, List<String> words) throws IOException {
-    ClientProcess process = ClientProcess.start(address, words, ClientProcess.TIMEOUT_MILLIS, true);
+    return ready(ClientProcess.start(address, words, ClientProcess.TIMEOUT_MILLIS, true), Map.of());
+  }
+
+  /**
+   * Internal: like {@link #start}, for a running program whose operations all have these fields.
+   */
+  public static ProgramClient ready(ClientProcess process, Map<String, Long> fields)
+      throws IOException {
     try {
-      process.awaitReady(START_MILLIS);
-      return new ProgramClient(process);
+      process.awaitReady(START_MILLIS, fields);
+      return new ProgramClient(process, fields);
     } catch (IOException e) {
       process.close();
       throw e;
@@ -101,18 +117,29 @@ public final class ProgramClient implements OwnClient, OperationClient {
   @Override
   public @Nullable Object await(String f, String key, @Nullable Object value, Duration patience)
       throws IOException, InterruptedException {
-    patienceMillis = patience.toMillis();
-    try {
-      return call(f, key, value);
-    } finally {
-      patienceMillis = 0;
+    addToNext(ClientProcess.WAIT_MILLIS, patience.toMillis());
+    return call(f, key, value);
+  }
+
+  /** Internal: gives the next operation a field, if its value is positive. */
+  public void addToNext(String name, long value) {
+    if (value > 0) {
+      next.put(name, value);
     }
+  }
+
+  private Completion ask(String f, String key, @Nullable Object value)
+      throws IOException, InterruptedException {
+    Map<String, Long> fields = new HashMap<>(usual);
+    fields.putAll(next);
+    next.clear();
+    return process.ask(f, key, value, fields);
   }
 
   /** Like {@link #call}, but also accepts objects and fractions, as a user's workload may. */
   public @Nullable Object callForAnyValue(String f, String key, @Nullable Object value)
       throws IOException, InterruptedException {
-    Completion completion = done(process.ask(f, key, value, patienceMillis));
+    Completion completion = done(ask(f, key, value));
     if (!completion.hasValue() && WITH_VALUE.contains(f)) {
       throw process.distrusted(
           "a line that completed a %s without a value: %s"
@@ -141,7 +168,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   @Override
   public boolean cas(String key, long expected, long value)
       throws IOException, InterruptedException {
-    Completion completion = process.ask("cas", key, List.of(expected, value), 0);
+    Completion completion = ask("cas", key, List.of(expected, value));
     if (completion.type() == Completion.Type.FAIL && completion.error().equals("mismatch")) {
       return false;
     }
@@ -175,7 +202,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static NotDoneException failure(Completion completion) {
     String error = completion.error();
     String message = NotDoneException.REFUSALS.contains(error) ? error : completion.report();
-    Boolean answered = completion.answered();
+    Boolean answered =
+        error.equals(NotDoneException.CANCELLED) ? Boolean.FALSE : completion.answered();
     NotDoneException failure =
         answered == null ? new NotDoneException(message) : new NotDoneException(message, answered);
     failure.initCause(new ReportedError(error));

@@ -5,7 +5,8 @@
  * may be a program in any language: see {@link dev.assay.plugin.ProgramClient}.
  *
  * <p>Only your code can declare that an operation had no effect; any other exception leaves the
- * outcome unknown. The packages below this one are internal.
+ * outcome unknown. Of the packages below this one, all but {@link dev.assay.plugin.app} are
+ * internal.
  */
 @NullMarked
 package dev.assay.plugin;

@@ -1,6 +1,7 @@
 package dev.assay.shrink;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.run.Rivals;
 import dev.assay.checker.run.SuspectStretches;
 import dev.assay.core.fault.FaultAction;
@@ -141,7 +142,10 @@ public final class Passes {
     reducer.adopt(reducer.best().reached());
   }
 
-  /** Removes idle time, ballast and padding. They make each further run expensive. */
+  /**
+   * Removes idle time, ballast, padding and habits. They make each further run expensive or harder
+   * to read.
+   */
   public static void load(Reducer reducer) throws IOException, InterruptedException {
     for (Cue.Kind kind : List.of(Cue.Kind.QUIET, Cue.Kind.BALLAST)) {
       ShrinkCandidate lighter = reducer.candidate().withoutCues(kind);
@@ -152,6 +156,14 @@ public final class Passes {
     RunSpec spec = reducer.candidate().spec();
     if (spec.variety().valueBytes() > 0) {
       reducer.adopt(reducer.candidate().with(spec.withVariety(spec.variety().withValueBytes(0))));
+    }
+    for (Habit habit : Habit.among(spec.variety().features().chosen())) {
+      RunSpec best = reducer.candidate().spec();
+      List<String> others =
+          best.variety().features().extras().stream()
+              .filter(it -> !it.equals(habit.word()))
+              .toList();
+      reducer.adopt(reducer.candidate().with(best.withVariety(best.variety().withExtras(others))));
     }
   }
 

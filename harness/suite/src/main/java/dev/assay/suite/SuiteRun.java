@@ -1,5 +1,4 @@
 package dev.assay.suite;
-import dev.assay.core.run.FaultPolicy;
 
 import dev.assay.batch.PlannedRun;
 import dev.assay.batch.RunFindings;
@@ -7,6 +6,7 @@ import dev.assay.batch.Waivers.Waiver;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.RunResult;

@@ -38,6 +38,9 @@ public record CoverResult(
 
   /** Why it has not reached a situation that it was aimed at. */
   String whyNot(Situation situation) {
+    if (status == Status.VALID && situation.habit().isPresent()) {
+      return "Its run does not show it.";
+    }
     if (status == Status.VALID) {
       return proves(situation)
           ? "Its fault took effect, but the history does not show the rest."

@@ -30,7 +30,8 @@ import java.util.TreeSet;
  * Checks the guarantee {@code lock-granted}: while clients ask for a lock that no client holds, and
  * nothing impairs the system, one of them gets it within the lease plus the recovery time. The
  * anomaly is {@code no-grant}. Leadership is checked in the same way, and so is a semaphore of
- * which a permit is free.
+ * which a permit is free. If a time for the {@linkplain Handovers handover} is claimed, a longer
+ * wait without any excuse is the anomaly {@code late-grant}.
  *
  * <p>A lock is <em>wanted</em> during each request for it, and between two requests that are at
  * most a lease apart, or a second if that is longer. A request that is granted within a second is
@@ -53,6 +54,9 @@ public final class GrantChecker implements Checker {
     }
   }
 
+  /** The longest permitted stall, with the words for it. */
+  private record Limit(String anomaly, long nanos, String name) {}
+
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
     if (Events.run(history).containsKey(LeaseClaims.EXPIRY_UNSTATED)) {
@@ -74,14 +78,19 @@ public final class GrantChecker implements Checker {
     long limit = LeaseClaims.in(history).nanos() + LeaseClaims.recoveryNanos(history);
     List<Hold> holds = LockStates.holds(history);
     List<Stall> stalls = stalls(history, holds);
-    Optional<Stall> first =
-        stalls.stream()
-            .filter(each -> each.nanos() > limit)
-            .min(Comparator.comparingLong(Stall::fromNanos));
-    if (first.isPresent()) {
-      Stall stall = first.get();
-      return new GapExcuses(history)
-          .stall(violation(stall, limit, history, holds), stall.fromNanos, stall.fromNanos + limit);
+    long claimed = LeaseClaims.in(history).handoverMillis() * MILLI;
+    List<Stall> handovers =
+        claimed == 0 ? List.of() : listed(Handovers.waits(history, full(holds)));
+    Optional<Guarantee> violation =
+        first(stalls, new Limit(ANOMALY, limit, "the lease plus the recovery time"), history, holds)
+            .or(() ->
+                first(
+                    handovers,
+                    new Limit("late-grant", claimed, "the claimed time of a handover"),
+                    history,
+                    holds));
+    if (violation.isPresent()) {
+      return violation.get();
     }
     long longest = stalls.stream().mapToLong(Stall::nanos).max().orElse(0) / MILLI;
     String reason =
@@ -93,9 +102,46 @@ public final class GrantChecker implements Checker {
                     + " limit is %,d ms).",
                 Math.max(longest, PROMPT_NANOS / MILLI),
                 limit / MILLI);
-    reason += holds.isEmpty() ? "" : untestedExpiry(history, holds);
+    reason +=
+        holds.isEmpty() ? "" : ofHandovers(handovers, claimed) + untestedExpiry(history, holds);
     return Guarantee.valid(NAME, reason, Map.of("grants", (long) holds.size(), "millis", longest))
         .untestedIf(holds.isEmpty());
+  }
+
+  private static Optional<Guarantee> first(
+      List<Stall> stalls, Limit limit, List<Entry> history, List<Hold> holds) {
+    return stalls.stream()
+        .filter(each -> each.nanos() > limit.nanos)
+        .min(Comparator.comparingLong(Stall::fromNanos))
+        .map(it ->
+            new GapExcuses(history)
+                .stall(
+                    violation(it, limit, history, holds),
+                    it.fromNanos,
+                    it.fromNanos + limit.nanos));
+  }
+
+  private static String ofHandovers(List<Stall> waits, long claimed) {
+    if (claimed == 0) {
+      return "";
+    }
+    long longest = waits.stream().mapToLong(Stall::nanos).max().orElse(0);
+    return waits.isEmpty()
+        ? " "
+            + Guarantee.NOT_TESTED
+            + "the handover, since no client waited for a released lock far from any fault."
+        : String.format(
+            Locale.ROOT,
+            " The slowest handover took %,d ms (the claim is %,d ms).",
+            longest / MILLI,
+            claimed / MILLI);
+  }
+
+  private static List<Stall> listed(Map<String, Spans> byKey) {
+    List<Stall> stalls = new ArrayList<>();
+    byKey.forEach(
+        (key, spans) -> spans.forEach((from, until) -> stalls.add(new Stall(key, from, until))));
+    return stalls;
   }
 
   /** Only a holder that never releases shows whether a user's lease expires. */
@@ -120,14 +166,12 @@ public final class GrantChecker implements Checker {
     }
     Map<String, Spans> held = full(holds);
     Spans trouble = Spans.ofTrouble(history);
-    List<Stall> stalls = new ArrayList<>();
-    wanted.forEach((key, spans) ->
+    wanted.replaceAll((key, spans) ->
         spans
             .without(held.getOrDefault(key, new Spans()))
             .without(trouble)
-            .endingIn(open.getOrDefault(key, spans))
-            .forEach((from, until) -> stalls.add(new Stall(key, from, until))));
-    return stalls;
+            .endingIn(open.getOrDefault(key, spans)));
+    return listed(wanted);
   }
 
   /** By key, the moments of the grants, and the periods in which all permits were held. */
@@ -160,7 +204,7 @@ public final class GrantChecker implements Checker {
   }
 
   private static Guarantee violation(
-      Stall stall, long limit, List<Entry> history, List<Hold> holds) {
+      Stall stall, Limit limit, List<Entry> history, List<Hold> holds) {
     List<OperationRecord> asked =
         Operations.ofClients(history).stream()
             .filter(it -> LockStates.REQUESTS.contains(it.f()) && key(it).equals(stall.key))
@@ -185,13 +229,11 @@ public final class GrantChecker implements Checker {
     OperationRecord late = asked.getLast();
     return story
         .then("From %s on, no fault was active.", seconds(stall.fromNanos))
-        .then(
-            "Within %s, the lease plus the recovery time, some client had to get it.",
-            seconds(limit))
+        .then("Within %s, %s, some client had to get it.", seconds(limit.nanos), limit.name)
         .then("However, %s.", requests(asked, stall, LockStates.clients(history)))
         .known(asked.getFirst(), "waits for %s", what)
         .broken(late, "no grant for %s", seconds(stall.nanos()))
-        .invalid(NAME, ANOMALY)
+        .invalid(NAME, limit.anomaly)
         .withDetails(
             Map.of(
                 "key", stall.key,

@@ -19,9 +19,16 @@ import java.util.function.Function;
  * @param ofClient whether the clients' library is under test, and the server is trusted
  * @param builtIn whether the clients are Assay's own. They claim a lock only with a request that
  *     the server has accepted, so nothing needs an excuse.
+ * @param handoverMillis how soon a waiter gets a lock that was released without a fault; 0 if that
+ *     is not claimed
  */
 public record LeaseClaims(
-    long millis, long noticeMillis, boolean wallClock, boolean ofClient, boolean builtIn) {
+    long millis,
+    long noticeMillis,
+    boolean wallClock,
+    boolean ofClient,
+    boolean builtIn,
+    long handoverMillis) {
   /** The library reports no loss. */
   public static final long NEVER = -1;
 
@@ -51,6 +58,12 @@ public record LeaseClaims(
     if (millis != 0 && millis != UNSTATED && (millis < MIN_MILLIS || millis > MAX_MILLIS)) {
       throw new IllegalArgumentException("a lease must last from 100 ms to 5 minutes");
     }
+  }
+
+  /** Without a claim on the handover. */
+  public LeaseClaims(
+      long millis, long noticeMillis, boolean wallClock, boolean ofClient, boolean builtIn) {
+    this(millis, noticeMillis, wallClock, ofClient, builtIn, 0);
   }
 
   /** A user's lease, without the other claims. */
@@ -115,7 +128,8 @@ public record LeaseClaims(
             notice,
             fields.containsKey("wallClock"),
             fields.containsKey("ofClient"),
-            fields.containsKey("builtIn"))
+            fields.containsKey("builtIn"),
+            fields.get("handoverMillis") instanceof Long handover ? handover : 0)
         : NONE;
   }
 
@@ -136,6 +150,9 @@ public record LeaseClaims(
     value.put("wallClock", wallClock);
     value.put("ofClient", ofClient);
     value.put("builtIn", builtIn);
+    if (handoverMillis > 0) {
+      value.put("handoverMillis", handoverMillis);
+    }
     value.values().removeIf(Boolean.FALSE::equals);
     return value;
   }

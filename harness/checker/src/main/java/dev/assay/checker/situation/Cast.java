@@ -1,10 +1,10 @@
 package dev.assay.checker.situation;
-import dev.assay.checker.invariant.NodeState;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lease.LockStates.Hold;
 import dev.assay.checker.situation.Situation.Place;
@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,6 +96,11 @@ final class Cast {
 
   List<Part> clients() {
     return latest.entrySet().stream().map(it -> client(it.getKey(), it.getValue())).toList();
+  }
+
+  /** The state of a client that has begun an operation. */
+  Who who(int client) {
+    return client(client, Objects.requireNonNull(latest.get(client))).who();
   }
 
   List<Part> nodes() {

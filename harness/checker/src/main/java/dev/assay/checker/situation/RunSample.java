@@ -26,7 +26,7 @@ public record RunSample(Map<String, Long> counts, List<Situation> missed) {
     int nodes = run.nodes().size();
     var subject =
         new SituationTable.Subject(
-            List.of(new SituationTable.Use(run.job(), run.holders(), run.holders())),
+            List.of(new SituationTable.Use(run.job(), run.holders(), run.holders(), List.of())),
             FaultKind.words(List.of(FaultKind.values())).stream()
                 .filter(it -> FaultKind.named(it).leastNodes() <= nodes)
                 .toList(),

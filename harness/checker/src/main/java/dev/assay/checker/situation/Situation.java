@@ -1,5 +1,6 @@
 package dev.assay.checker.situation;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.QualifiedName;
 import java.util.Locale;
@@ -11,8 +12,9 @@ import java.util.Optional;
  * result. In a row of the table, {@code ANY} matches every value.
  *
  * @param place the role of the client's node, or of the node that was hit
- * @param fault see {@link #faultOf}
- * @param beneath a lasting fault that had begun earlier, or one of the constants; else empty
+ * @param fault see {@link #faultOf}; or a {@link Habit} that needs none
+ * @param beneath a lasting fault that had begun earlier, a habit, or one of the constants; else
+ *     empty
  */
 public record Situation(
     WorkloadJob job,
@@ -174,7 +176,25 @@ public record Situation(
    * A phrase for readers, such as {@code client-cut of a holder on the leader, beyond its lease}.
    */
   public String text() {
-    return fault + " of " + victim() + duration() + circumstance();
+    return habit()
+        .map(this::text)
+        .orElseGet(() -> fault + " of " + victim() + duration() + circumstance());
+  }
+
+  /** Present if it has no fault. */
+  public Optional<Habit> habit() {
+    return Habit.of(fault);
+  }
+
+  private String text(Habit habit) {
+    return switch (habit) {
+      case CANCELLATION -> "cancellation of " + client();
+      case REENTRANCY -> "a holder that goes on after giving up a second hold";
+      case QUIET -> "a quiet period, after which the last holder returns";
+      case RACES -> "an operation just as a thread of the library wakes";
+      case SHARING -> "in a program with other clients";
+      case POOL -> "on one of its connections";
+    };
   }
 
   private String circumstance() {
@@ -186,7 +206,7 @@ public record Situation(
       case SUCCESSION -> ", while its predecessor is still out";
       case FRESH -> ", before its first write";
       case SNAPSHOT -> ", once a node that has installed a snapshot leads";
-      default -> ", under " + beneath;
+      default -> ", " + Habit.of(beneath).map(this::text).orElse("under " + beneath);
     };
   }
 

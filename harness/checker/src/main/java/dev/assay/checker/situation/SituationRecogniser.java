@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lease.LockStates.Hold;
 import dev.assay.checker.situation.Situation.Place;
@@ -47,6 +48,7 @@ public final class SituationRecogniser {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private RunFacts run = RunFacts.NONE;
   private Cast cast = new Cast(run, this::granted);
+  private HabitSituations habits = new HabitSituations(run, this::count);
   private @Nullable Entry lastWrite;
 
   /** The latest removal of a leader, until a later write has succeeded. */
@@ -84,6 +86,7 @@ public final class SituationRecogniser {
     if (entry.type() == EntryType.EVENT && entry.f().equals(Events.RUN)) {
       run = RunFacts.of(entry);
       cast = new Cast(run, this::granted);
+      habits = new HabitSituations(run, this::count);
     }
     cast.accept(entry);
     if (entry.actor() instanceof Actor.Client) {
@@ -184,6 +187,14 @@ public final class SituationRecogniser {
   private List<String> beneath(Begun begun, Strike strike) {
     List<String> all = new ArrayList<>();
     episodes().map(it -> it.strike).filter(it -> !it.removes()).forEach(it -> all.add(it.fault()));
+    Map<?, ?> asked = Events.fields(begun.onset.invocation());
+    int clients = FaultFields.clients(asked).size();
+    if (clients > 1 && clients < run.clients()) {
+      all.add(Habit.SHARING.word());
+    }
+    if (Boolean.TRUE.equals(asked.get(Habit.ONE_CONNECTION))) {
+      all.add(Habit.POOL.word());
+    }
     if (begun.inRecovery) {
       all.add(Situation.RECOVERY);
     }
@@ -197,6 +208,9 @@ public final class SituationRecogniser {
     switch (entry.type()) {
       case INVOKE -> {
         invoked.put(entry.actor(), entry);
+        if (run.holders()) {
+          habits.invoked(entry, cast);
+        }
         boolean needsRead = run.job() == WorkloadJob.REGISTERS && observes;
         if (!needsRead || run.reads(entry)) {
           episodes().forEach(each -> each.asked(entry, needsRead && entry.key() != null));
@@ -214,6 +228,9 @@ public final class SituationRecogniser {
   }
 
   private void completed(OperationRecord operation) {
+    if (run.holders()) {
+      habits.completed(operation, cast.client(operation.invoke()));
+    }
     if (LockStates.WORK.contains(operation.f())) {
       episodes()
           .forEach(each -> each.answered(cast.client(operation.invoke()), operation.invoke()));
@@ -249,6 +266,7 @@ public final class SituationRecogniser {
   }
 
   private void granted(Hold hold) {
+    habits.granted(hold);
     episodes().forEach(each -> each.granted(hold));
     recovering.forEach(each -> each.granted(hold));
     settle();
@@ -266,7 +284,11 @@ public final class SituationRecogniser {
   }
 
   private void count(Aftermath complete) {
-    complete.situations.forEach(each -> counts.merge(each.id(), 1L, Long::sum));
+    complete.situations.forEach(this::count);
+  }
+
+  private void count(Situation situation) {
+    counts.merge(situation.id(), 1L, Long::sum);
   }
 
   private Stream<Episode> episodes() {

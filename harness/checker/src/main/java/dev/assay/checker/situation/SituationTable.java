@@ -1,10 +1,10 @@
 package dev.assay.checker.situation;
-import static dev.assay.checker.situation.Situation.SNAPSHOT;
-import static dev.assay.checker.situation.Situation.FRESH;
 
+import static dev.assay.checker.situation.Situation.FRESH;
 import static dev.assay.checker.situation.Situation.LAG;
 import static dev.assay.checker.situation.Situation.RECOVERY;
 import static dev.assay.checker.situation.Situation.RETURN;
+import static dev.assay.checker.situation.Situation.SNAPSHOT;
 import static dev.assay.checker.situation.Situation.SUCCESSION;
 import static dev.assay.history.fault.FaultKind.CLIENT_CUT;
 import static dev.assay.history.fault.FaultKind.CLIENT_DELAY;
@@ -17,6 +17,7 @@ import static dev.assay.history.fault.FaultKind.PARTITION;
 import static dev.assay.history.fault.FaultKind.PAUSE;
 import static dev.assay.history.fault.FaultKind.POWER_LOSS;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.situation.Situation.Length;
 import dev.assay.checker.situation.Situation.Place;
 import dev.assay.checker.situation.Situation.Reach;
@@ -71,7 +72,7 @@ public final class SituationTable {
   private final Map<Situation, Row> rows = new LinkedHashMap<>();
 
   /** How a job's clients behave. Faults can hit only {@code resident} ones. */
-  public record Use(WorkloadJob job, boolean resident, boolean holders) {}
+  public record Use(WorkloadJob job, boolean resident, boolean holders, List<Habit> habits) {}
 
   /**
    * What decides which situations a system can have.
@@ -106,15 +107,20 @@ public final class SituationTable {
     CHAIN
   }
 
-  /** A situation, with the kind of fault that brings it about. */
+  /** A situation, with the kind of fault that brings it about; empty if a habit does. */
   public record Row(Situation situation, Tier tier, String kind) {
     /** The kind of fault that comes first in a pair; else empty. */
     public String firstKind() {
       return switch (situation.beneath()) {
         case RECOVERY -> KILL.word();
         case RETURN, LAG, SUCCESSION, FRESH, SNAPSHOT -> PARTITION.word();
-        default -> situation.beneath();
+        default -> Habit.of(situation.beneath()).isPresent() ? "" : situation.beneath();
       };
+    }
+
+    /** The kinds of fault that it needs. */
+    public List<String> kinds() {
+      return Stream.of(firstKind(), kind).filter(it -> !it.isEmpty()).toList();
     }
   }
 
@@ -128,6 +134,7 @@ public final class SituationTable {
     for (Use use : subject.uses) {
       table.required(use);
       if (use.holders) {
+        use.habits.forEach(habit -> table.ofHabit(use.job, habit));
         table.ofHolders(use.job);
       } else {
         table.ofData(use);
@@ -214,6 +221,27 @@ public final class SituationTable {
     }
     if (use.resident && use.job == WorkloadJob.WATCHES) {
       ofClient(use.job, Who.CLIENT);
+    }
+  }
+
+  private void ofHabit(WorkloadJob job, Habit habit) {
+    HabitSituations.rows(job, habit).forEach(it -> rows.put(it, new Row(it, Tier.SINGLE, "")));
+    List<FaultKind> kinds =
+        switch (habit) {
+          case SHARING -> CLIENT_REMOVALS;
+          case POOL -> List.of(CLIENT_DELAY);
+          case CANCELLATION, REENTRANCY, QUIET, RACES -> List.of();
+        };
+    List<Who> states =
+        habit == Habit.POOL && job != WorkloadJob.SESSIONS
+            ? List.of(Who.HOLDER, Who.WAITER, Who.ACQUIRER)
+            : List.of(Who.HOLDER);
+    for (FaultKind kind : kinds) {
+      for (Who who : states) {
+        var pair =
+            new Situation(job, who, Place.ANY, Reach.OWN, kind.word(), Length.LONG, habit.word());
+        kindFor(pair).ifPresent(it -> rows.put(pair, new Row(pair, Tier.SINGLE, it)));
+      }
     }
   }
 

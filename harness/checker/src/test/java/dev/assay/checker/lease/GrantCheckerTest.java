@@ -55,6 +55,31 @@ final class GrantCheckerTest {
         .contains("began to release it at 1.0 s", "1 client made 40 requests in vain", "held");
   }
 
+  private static LeaseHistory handingOver() {
+    return new LeaseHistory(new LeaseClaims(2_000, 0, false, true, false, 500), 5_000);
+  }
+
+  @Test
+  void aReleasedLockMustReachItsWaiterWithinTheClaimedTime() {
+    LeaseHistory prompt = handingOver().holds(0, 0, 900).releases(0, 1_000);
+    assertThat(assertValid(prompt.ok(1, "acquire", 400, 1_500)).reason())
+        .contains("handover took 500 ms");
+    LeaseHistory late = handingOver().holds(0, 0, 900).releases(0, 1_000);
+    Guarantee result = late.ok(1, "acquire", 400, 3_000).check(new GrantChecker());
+    assertThat(result.anomaly()).isEqualTo("late-grant");
+    assertThat(result.story()).anyMatch(it -> it.contains("0.5 s, the claimed time of a handover"));
+    assertThat(assertValid(late.fault("client-cut", 1, 200, 300)).reason())
+        .contains("Not tested: the handover");
+  }
+
+  @Test
+  void aCandidateThatHasNotAskedMayAlreadyLead() {
+    LeaseHistory history = handingOver().ok(0, "campaign", 0, 0).ok(0, "lead", 0, 0);
+    history.ok(0, "resign", 1_000, 1_000).ok(1, "campaign", 10, 20).ok(1, "lead", 30, 4_000);
+    assertThat(history.check(new GrantChecker()).anomaly()).isEqualTo("late-grant");
+    assertValid(history.ok(2, "campaign", 10, 20).ok(2, "resign", 3_900, 3_900));
+  }
+
   @Test
   void aRequestWithoutAnAnswerWaitsUntilTheHistoryEnds() {
     LeaseHistory history = new LeaseHistory().invoke(0, "acquire", 100).event(8_000, "end");

@@ -76,6 +76,53 @@ final class LeaseDifferentialTest {
   }
 
   @Test
+  void theHandoverAgreesWithTheSlowChecker() {
+    int late = 0;
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
+      RandomLeases run = new RandomLeases(seed, TICK * (1 + seed % 4));
+      boolean stalls = stalls(run, "l0") || stalls(run, "l1");
+      boolean slow = !stalls && (isLate(run, "l0") || isLate(run, "l1"));
+      assertThat(run.history.check(new GrantChecker()).anomaly().equals("late-grant"))
+          .as("seed %d", seed)
+          .isEqualTo(slow);
+      late += slow ? 1 : 0;
+    }
+    assertThat(late).isBetween(HISTORIES / 20, HISTORIES * 7 / 8);
+  }
+
+  private static boolean isLate(RandomLeases run, String key) {
+    long since = -1;
+    for (long now = 0; now <= END; now += TICK / 2) {
+      if (since >= 0 && now - since > run.claims.handoverMillis() && now % TICK == 0) {
+        return true;
+      }
+      if (!awaitsHandover(run, key, now)) {
+        since = -1;
+      } else if (since < 0) {
+        since = now - now % TICK;
+      }
+    }
+    return false;
+  }
+
+  private static boolean awaitsHandover(RandomLeases run, String key, long now) {
+    long lease = run.claims.millis();
+    long deadline = lease + run.recovery;
+    return isFree(run, key, now)
+        && run.requests.stream()
+            .anyMatch(it -> it.key().equals(key) && it.from() <= now && now <= it.until())
+        && run.holds.stream()
+            .anyMatch(it ->
+                it.grant().key().equals(key)
+                    && it.end() == LockStates.End.RELEASED
+                    && it.until() < now)
+        && run.doubts.stream()
+            .noneMatch(it -> it.key().equals(key) && it.from() <= now && now <= it.until() + lease)
+        && run.troubles.stream().noneMatch(it -> it.from() <= now && now <= it.until() + deadline)
+        && run.exits.stream().noneMatch(it -> it <= now && now <= it + deadline);
+  }
+
+  @Test
   void leaseKeptAgreesWithTheSlowChecker() {
     compare(new LeaseKeptChecker(), LeaseDifferentialTest::kept);
   }

@@ -36,6 +36,10 @@ final class RandomLeases {
   final long recovery;
   final LeaseHistory history;
   final List<Call> requests = new ArrayList<>();
+
+  /** The operations that neither succeeded nor found their lock held. */
+  final List<Call> doubts = new ArrayList<>();
+
   final List<Held> holds = new ArrayList<>();
   final List<Fault> faults = new ArrayList<>();
 
@@ -67,6 +71,10 @@ final class RandomLeases {
       String kind, int client, long asked, long proven, long healed, long delay, boolean flaps) {}
 
   RandomLeases(long seed) {
+    this(seed, 0);
+  }
+
+  RandomLeases(long seed, long handoverMillis) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     long notice =
         switch (random.nextInt(5)) {
@@ -75,7 +83,9 @@ final class RandomLeases {
           default -> upTo(2_000);
         };
     long lease = 300L * random.nextInt(1, 7);
-    claims = new LeaseClaims(lease, notice, random.nextBoolean(), random.nextBoolean(), false);
+    claims =
+        new LeaseClaims(
+            lease, notice, random.nextBoolean(), random.nextBoolean(), false, handoverMillis);
     recovery = TICK + upTo(4_000);
     history = new LeaseHistory(claims, recovery);
     int grants = random.nextInt(10, 100);
@@ -112,6 +122,7 @@ final class RandomLeases {
         history.fail(client, "acquire", request.from, now, "held");
       } else {
         history.info(client, "acquire", request.from, now);
+        doubts.add(request);
       }
     }
   }
@@ -125,6 +136,7 @@ final class RandomLeases {
       now = from + briefly();
       if (random.nextInt(5) == 0) {
         history.info(client, "alive", from, now);
+        doubts.add(new Call(client, grant.key, from, now, false));
       } else {
         history.ok(client, "alive", from, now);
         work.add(new Call(client, grant.key, from, now, true));
@@ -138,6 +150,7 @@ final class RandomLeases {
     holds.add(new Held(grant, work, now, end));
     if (lost && random.nextBoolean()) {
       history.fail(client, "alive", now, now, "expired");
+      doubts.add(new Call(client, grant.key, now, now, false));
     } else if (lost) {
       history.notice(client, now, "expired");
     } else if (end == LockStates.End.CLIENT_ENDED) {

@@ -63,7 +63,10 @@ final class SituationDifferentialTest {
       assertThat(SituationRecogniser.count(history)).as("seed %d", seed).isEqualTo(expected);
       all.addAll(expected.keySet());
     }
-    assertThat(all).as("single situations").filteredOn(id -> !id.matches(".*/(re\\w+|fresh)")).hasSize(18);
+    assertThat(all)
+        .as("single situations")
+        .filteredOn(id -> !id.matches(".*/(re\\w+|fresh)"))
+        .hasSize(18);
     for (String pair : List.of("/recovery", "/return", "/fresh")) {
       assertThat(all).anyMatch(id -> id.endsWith(pair));
     }

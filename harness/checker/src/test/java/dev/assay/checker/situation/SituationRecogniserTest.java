@@ -1,15 +1,16 @@
 package dev.assay.checker.situation;
-import dev.assay.checker.invariant.NodeState;
-import java.util.function.UnaryOperator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.situation.Situation.Place;
 import dev.assay.checker.situation.Situation.Who;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -214,6 +215,32 @@ final class SituationRecogniserTest {
     assertThat(regranted(story).situations()).doesNotContain(CUT_HOLDER);
     assertThat(regranted(overtaken().after(1_400).ok(1, "alive", "l")).situations())
         .contains(CUT_HOLDER);
+  }
+
+  @Test
+  void aCancellationCountsAtTheNextGrantOfItsLock() {
+    Story story =
+        Story.ofLocks().ok(1, "acquire", "l").with(Habit.CANCEL_MICROS, 50L).ask(2, "acquire", "l");
+    story.answer(2, EntryType.FAIL, "acquire", "l", Habit.CANCELLED).ok(0, "acquire", "other");
+    assertThat(story.situations()).isEmpty();
+    assertThat(story.ok(1, "release", "l").ok(2, "acquire", "l").situations())
+        .containsExactly("locks/waiter/any/own/cancellation/any");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000, 1, 1", "1900, 1, 0", "2000, 2, 0"})
+  void aQuietPeriodLastsForTwoLeasesAndEndsWithItsLastHolder(long millis, int next, int count) {
+    Story story = Story.ofLocks().ok(1, "acquire", "l").ok(1, "release", "l").after(millis);
+    assertThat(story.ok(next, "acquire", "l").situations()).hasSize(count);
+  }
+
+  @Test
+  void aNestedHoldCountsOnceItsHolderHasWorkedForAnotherLease() {
+    Story story =
+        Story.ofLocks().ok(1, "acquire", "l").with(Habit.NESTED, false).ok(1, "alive", "l");
+    assertThat(story.after(900).ok(1, "alive", "l").situations()).isEmpty();
+    assertThat(story.after(100).ok(1, "alive", "l").situations())
+        .containsExactly("locks/holder/any/own/reentrancy/any");
   }
 
   @Test

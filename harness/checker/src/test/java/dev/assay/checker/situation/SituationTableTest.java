@@ -2,6 +2,7 @@ package dev.assay.checker.situation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Subject;
 import dev.assay.checker.situation.SituationTable.Tier;
@@ -11,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SituationTableTest {
-  private static final Use DATA = new Use(WorkloadJob.REGISTERS, false, false);
-  private static final Use LOCKS = new Use(WorkloadJob.LOCKS, true, true);
+  private static final Use DATA = new Use(WorkloadJob.REGISTERS, false, false, List.of());
+  private static final Use LOCKS = new Use(WorkloadJob.LOCKS, true, true, List.of(Habit.values()));
   private static final List<String> ALL = FaultKind.words();
 
   private static List<Row> ofThree(List<Use> uses, List<String> kinds, String... claimed) {
@@ -55,7 +56,7 @@ final class SituationTableTest {
   @Test
   void onlyAllowedKindsHaveRowsAndSomeRowIsAlwaysRequired() {
     List<Row> rows = ofThree(List.of(DATA, LOCKS), List.of("kill-leader", "delay"));
-    assertThat(rows).extracting(Row::kind).containsOnly("kill-leader", "delay");
+    assertThat(rows).flatExtracting(Row::kinds).containsOnly("kill-leader", "delay");
     assertThat(rows).noneMatch(row -> row.situation().id().contains("follower/own/kill"));
     assertThat(required(ofThree(List.of(DATA), List.of("delay"))))
         .containsExactly("delay of the leader");

@@ -1,10 +1,10 @@
 package dev.assay.checker.situation;
-import dev.assay.checker.invariant.NodeState;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.lease.LeaseClaims;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +21,7 @@ final class Story {
   private final Map<Long, String> kinds = new HashMap<>();
   private long millis;
   private long faults;
+  private @Nullable Object nextValue;
 
   private Story(String workload, List<String> operations, Map<String, Object> more) {
     Map<String, Object> run = new HashMap<>(more);
@@ -42,6 +43,12 @@ final class Story {
 
   Story after(long more) {
     millis += more;
+    return this;
+  }
+
+  /** Gives the next entry of a client this field. */
+  Story with(String name, Object value) {
+    nextValue = Map.of(name, value);
     return this;
   }
 
@@ -67,7 +74,8 @@ final class Story {
   }
 
   Story answer(int client, EntryType type, String f, String key, @Nullable String error) {
-    Entry entry = Entry.line(0, type, new Actor.Client(client), f, null);
+    Entry entry = Entry.line(0, type, new Actor.Client(client), f, nextValue);
+    nextValue = null;
     return add(entry.withKey(key).withNode(NODES.get(client)).withError(error));
   }
 

@@ -74,6 +74,16 @@ public final class InitCommand extends Subcommand {
           "src/main/resources/simplelogger.properties",
           "src/test/java/raft/SearchIT.java");
 
+  /** The files of examples/application. */
+  private static final List<String> APPLICATION =
+      List.of(
+          README,
+          "pom.xml",
+          "src/main/java/app/Coordinator.java",
+          "src/main/java/app/package-info.java",
+          "src/main/resources/simplelogger.properties",
+          "src/test/java/app/CoordinatorIT.java");
+
   private static final List<String> KINDS = List.of("registers", "kv", "queue", "lock");
 
   /** Lines between the comments {@code for KIND…} and {@code end}. */
@@ -97,6 +107,9 @@ public final class InitCommand extends Subcommand {
   @Option(names = "--raft")
   private boolean raft;
 
+  @Option(names = "--application")
+  private boolean application;
+
   @Override
   public Integer call() throws IOException {
     Map<String, String> files = files();
@@ -115,6 +128,14 @@ public final class InitCommand extends Subcommand {
   /** Maps each file to write to the resource that it is copied from. */
   private Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
+    if (application) {
+      UsageException.refuse(
+          raft || description || !kinds.isEmpty() || (language != null && !language.equals("java")),
+          "--application writes a Java project, and takes no other template; for another language,"
+              + " use --description --kind lock");
+      APPLICATION.forEach(file -> files.put(file, "application/" + file));
+      return files;
+    }
     if (raft) {
       refuseOtherTemplates();
       RAFT.forEach(file -> files.put(file, "raft-java/" + file));
@@ -133,6 +154,11 @@ public final class InitCommand extends Subcommand {
       FILES.forEach(file -> files.put(file, SKELETON + file));
       return files;
     }
+    return filesOfStore();
+  }
+
+  private Map<String, String> filesOfStore() {
+    Map<String, String> files = new TreeMap<>();
     for (String kind : kinds) {
       if (!KINDS.contains(kind)) {
         throw UsageException.unknown("kind", kind, KINDS);

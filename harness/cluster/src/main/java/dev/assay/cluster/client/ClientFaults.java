@@ -1,5 +1,6 @@
 package dev.assay.cluster.client;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.ProgramClock;
@@ -131,6 +132,9 @@ public final class ClientFaults implements FaultFamily, AutoCloseable {
     if (OF_LINKS.contains(action.kind()) && !site.bypass().isEmpty()) {
       site.link().disarm(action.id());
       return Evidence.inapplicable(site.bypass());
+    }
+    if (Boolean.TRUE.equals(action.parameters().get(Habit.ONE_CONNECTION))) {
+      return Evidence.inapplicable("a delay of one connection needs --cluster virtual");
     }
     int fault = action.id();
     long wait = action.figure(FaultAction.WAIT_MILLIS, USUAL_WAIT_MILLIS);

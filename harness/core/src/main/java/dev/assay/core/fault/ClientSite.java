@@ -1,6 +1,7 @@
 package dev.assay.core.fault;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,14 @@ public interface ClientSite {
    */
   default String address(String node, String usual, boolean program) {
     return usual;
+  }
+
+  /**
+   * Waits until a timer or a reply wakes a thread of the program, and returns whether that has
+   * happened within the limit. What the caller sends next then races with that thread.
+   */
+  default boolean awaitWake(Duration limit) throws InterruptedException {
+    return false;
   }
 
   /** Starts the client's program; by default, on the real machine. May block. */

@@ -1,6 +1,6 @@
 package dev.assay.core.plan;
-import dev.assay.checker.situation.SituationRecogniser;
 
+import dev.assay.checker.situation.SituationRecogniser;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.view.ClusterView;
 import java.util.List;

@@ -163,7 +163,8 @@ public sealed interface FaultTarget {
               scene.miss("no client had the role " + role.word());
             } else {
               int one = candidates.get(fault.id() % candidates.size());
-              found.accept(Aim.atClients(role == ClientRole.ALL ? candidates : List.of(one)));
+              found.accept(
+                  Aim.atClients(role == ClientRole.ALL ? candidates : view.programs().with(one)));
             }
           };
       if (candidates.isEmpty()) {

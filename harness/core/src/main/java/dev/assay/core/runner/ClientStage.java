@@ -13,6 +13,7 @@ import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Outcome;
+import dev.assay.core.view.Programs;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -33,6 +34,7 @@ final class ClientStage {
   private final RunnerTasks turns;
   private final Client.Factory factory;
   private final Cluster cluster;
+  private final Programs programs;
   private final Scheduler.Settings settings;
   private final Scheduler scheduler;
   private final @Nullable Client[] clients;
@@ -64,6 +66,7 @@ final class ClientStage {
     this.turns = turns;
     this.factory = parts.clients();
     this.cluster = parts.cluster();
+    this.programs = parts.programs();
     this.journal = journal;
     this.ofOmitted = journal;
     this.settings = settings;
@@ -318,7 +321,7 @@ final class ClientStage {
     if (client == null) {
       Client opened =
           settings.resident()
-              ? ScopedValue.where(ClientSite.CURRENT, cluster.site(slot))
+              ? ScopedValue.where(ClientSite.CURRENT, cluster.site(programs.first(slot)))
                   .call(() -> factory.open(process, node))
               : factory.open(process, node);
       opened.listen(notice -> noticed(slot, process, node, opened, notice));

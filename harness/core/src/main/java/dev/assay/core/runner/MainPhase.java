@@ -277,7 +277,7 @@ final class MainPhase extends Phase {
     boolean steers = run.cluster().traffic().isPresent() && (source != null || !given.isEmpty());
     if (settings.lease().isClaimed()) {
       Generator paced = steers ? steered(work, given) : rated(work);
-      view.follow(new ClientView(spec.concurrency(), settings.lease().nanos()));
+      view.follow(new ClientView(run.programs(), settings.lease().nanos()));
       residents = new Residents(context, paced, this::begun, this::finish);
       return residents.stage();
     }

@@ -67,7 +67,10 @@ abstract sealed class Phase permits SetUpPhase, MainPhase, HealingPhase, Recover
   /** Runs one client per node outside the history, and then {@code done}. */
   final void startUnrecorded(Generator generator, HistorySink observer, Runnable done) {
     List<String> nodes = run.cluster().nodes();
-    var schedule = new Scheduler.Settings(nodes.size(), 0, nodes, settings.operationNanos());
+    // A library that chooses among trusted nodes shows no more if it is started once for each.
+    boolean one = settings.lease().ofClient() && run.cluster().clientsFollowLeader();
+    var schedule =
+        new Scheduler.Settings(one ? 1 : nodes.size(), 0, nodes, settings.operationNanos());
     Journal discarded = new Journal(run.driver(), observer);
     clients = new ClientStage(turns, run, schedule, generator, discarded, () -> {}, done);
     clients.start();

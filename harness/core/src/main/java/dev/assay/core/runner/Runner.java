@@ -16,7 +16,9 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.steer.HoldsLeases;
 import dev.assay.core.view.ClusterView;
+import dev.assay.core.view.Programs;
 import dev.assay.core.view.StateLog;
 import java.util.Iterator;
 import java.util.List;
@@ -280,6 +282,11 @@ public final class Runner implements Execution {
       HistorySink sink) {
     public RunParts {
       plan = List.copyOf(plan);
+    }
+
+    Programs programs() {
+      int pinned = cluster.clientsFollowLeader() ? 1 : cluster.nodes().size();
+      return Programs.of(spec.concurrency(), HoldsLeases.shareIn(workload), pinned);
     }
   }
 

@@ -10,6 +10,15 @@ public interface HoldsLeases {
    */
   boolean holdsLeases();
 
+  /** Whether several of them are threads of one program. */
+  default boolean sharesPrograms() {
+    return false;
+  }
+
+  static boolean shareIn(Workload workload) {
+    return workload instanceof HoldsLeases leased && leased.sharesPrograms();
+  }
+
   static boolean in(Workload workload) {
     return workload instanceof HoldsLeases leased && leased.holdsLeases();
   }

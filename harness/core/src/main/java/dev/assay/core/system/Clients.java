@@ -52,6 +52,11 @@ public interface Clients {
     return false;
   }
 
+  /** The habits that a client program has declared. May block. */
+  default Set<String> habits() {
+    return Set.of();
+  }
+
   /** Whether clients choose among the nodes' own addresses, and so bypass client link faults. */
   default boolean followsLeader() {
     return false;

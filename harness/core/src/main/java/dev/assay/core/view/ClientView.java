@@ -8,14 +8,14 @@ public final class ClientView {
   /** How many leases a fault waits for a client in its role. */
   public static final int MOST_WAIT_LEASES = 4;
 
-  private final int count;
+  private final Programs programs;
   private final long leaseNanos;
   private final LockStates locks;
 
-  public ClientView(int count, long leaseNanos) {
-    this.count = count;
+  public ClientView(Programs programs, long leaseNanos) {
+    this.programs = programs;
     this.leaseNanos = leaseNanos;
-    this.locks = new LockStates(Math.max(1, count), _ -> {});
+    this.locks = new LockStates(Math.max(1, programs.clients()), _ -> {});
   }
 
   /** Receives every history entry. */
@@ -25,7 +25,11 @@ public final class ClientView {
 
   /** The number of resident clients; 0 if the run has none. */
   public int count() {
-    return count;
+    return programs.clients();
+  }
+
+  public Programs programs() {
+    return programs;
   }
 
   public long leaseNanos() {

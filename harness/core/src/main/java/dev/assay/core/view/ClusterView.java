@@ -54,7 +54,7 @@ public final class ClusterView {
   private final List<String> succession;
 
   private List<String> voters;
-  private ClientView clients = new ClientView(0, 0);
+  private ClientView clients = new ClientView(new Programs(0, 1), 0);
   private boolean reportsRoles = true;
   private String member = "";
 

@@ -1,5 +1,6 @@
 package dev.assay.engine.cover;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.SituationTable;
 import dev.assay.checker.situation.SituationTable.Row;
@@ -40,7 +41,10 @@ public record CoverScope(
             .flatMap(job -> workloads(job).stream().limit(1))
             .map(it ->
                 new SituationTable.Use(
-                    WorkloadJob.of(it), traits.hasResidents(it), traits.hasHolders(it)))
+                    WorkloadJob.of(it),
+                    traits.hasResidents(it),
+                    traits.hasHolders(it),
+                    Habit.among(traits.extras(it))))
             .toList();
     long voters = place.nodeNames().stream().filter(it -> !traits.nonVoters().contains(it)).count();
     var subject =

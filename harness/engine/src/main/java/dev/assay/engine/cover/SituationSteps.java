@@ -1,5 +1,6 @@
 package dev.assay.engine.cover;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.Situation.Length;
 import dev.assay.checker.situation.Situation.Place;
@@ -51,6 +52,9 @@ final class SituationSteps {
   /** About how long a failover and the recovery from it take. */
   private static final long FAILOVER_MILLIS = 3_000;
 
+  /** The time without faults in which the clients show their habits, such as a quiet period. */
+  private static final int HABIT_LEASES = 16;
+
   private static final int STALLS = 4;
 
   private static final long MILLI = 1_000_000;
@@ -67,7 +71,9 @@ final class SituationSteps {
 
   private SituationSteps(CoverScope scope, String workload, int clients, RandomGenerator random) {
     this.scope = scope;
-    this.locks = Workloads.of(workload).map(it -> it.locks(clients)).orElse(1);
+    // A fault of a shared program hits several locks by itself.
+    boolean shared = scope.traits().extras(workload).contains(Habit.SHARING.word());
+    this.locks = shared ? 1 : Workloads.of(workload).map(it -> it.locks(clients)).orElse(1);
     this.random = random;
   }
 
@@ -89,7 +95,12 @@ final class SituationSteps {
       }
     }
     steps.atOnce(together);
-    rows.stream().filter(row -> !needsOnlyOneLock(row)).forEach(steps::add);
+    rows.stream()
+        .filter(row -> !needsOnlyOneLock(row) && !row.kinds().isEmpty())
+        .forEach(steps::add);
+    if (rows.stream().anyMatch(row -> row.kinds().isEmpty())) {
+      steps.clockMillis += HABIT_LEASES * steps.lease();
+    }
     return new CoverRun(
         scope,
         workload,
@@ -102,7 +113,7 @@ final class SituationSteps {
 
   private static boolean needsOnlyOneLock(Row row) {
     Situation situation = row.situation();
-    return situation.hitsClient() && situation.who() != Who.CLIENT && situation.beneath().isEmpty();
+    return situation.hitsClient() && situation.who() != Who.CLIENT && row.firstKind().isEmpty();
   }
 
   /** The last fault is healed first, because a heal waits for the latest fault's consequence. */
@@ -189,6 +200,9 @@ final class SituationSteps {
     List<String> roles = roles(row, kind);
     if (!roles.isEmpty()) {
       parameters.put(PlanCodec.ROLES, roles);
+    }
+    if (situation.beneath().equals(Habit.POOL.word())) {
+      parameters.put(Habit.ONE_CONNECTION, true);
     }
     if (outlasts) {
       parameters.put(Consequence.OUTLAST, patienceMillis());

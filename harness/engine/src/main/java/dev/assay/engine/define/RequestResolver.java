@@ -116,8 +116,12 @@ final class RequestResolver {
     }
     if (workloads.isEmpty()) {
       Placed placed = capable(base, asked);
-      String workload = placed.setup().defaultWorkload(base.workload());
-      all.add(new Resolved(drawn(base, placed, workload, words), null));
+      for (String workload : placed.setup().defaultWorkloads(base.workload())) {
+        // A system serves only one run.
+        all.add(
+            new Resolved(
+                drawn(base, all.isEmpty() ? placed : capable(base, asked), workload, words), null));
+      }
     }
     return all;
   }

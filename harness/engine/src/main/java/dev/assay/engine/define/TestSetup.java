@@ -1,11 +1,13 @@
 package dev.assay.engine.define;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Claims;
@@ -128,11 +130,22 @@ public record TestSetup(
       return workload;
     }
     if (!ours.extras().contains(BuiltInWorkload.DELETES)) {
-      return ours.forClient(system.clients()::operations);
+      BuiltInWorkload fitted = ours.forClient(system.clients()::operations);
+      for (Habit habit : Habit.among(ours.extras())) {
+        fitted = has(habit, spec) ? fitted : fitted.lacking(habit.word());
+      }
+      return fitted;
     }
     Set<String> declared = system.clients().operations();
     BuiltInWorkload fitted = ours.forClient(() -> declared);
     return deletes(spec, declared) ? fitted : fitted.lacking(BuiltInWorkload.DELETES);
+  }
+
+  private boolean has(Habit habit, RunSpec spec) {
+    return system.clients().arePrograms()
+        && system.server().lease().isOfUser()
+        && (!habit.needsVirtualTime() || spec.cluster().equals(StartDate.CLUSTER))
+        && (!habit.isDeclared() || system.clients().habits().contains(habit.word()));
   }
 
   /**
@@ -157,6 +170,7 @@ public record TestSetup(
         .flatMap(it -> it instanceof BuiltInWorkload ours ? ours.extras().stream() : Stream.empty())
         .distinct()
         .filter(it -> !it.equals(BuiltInWorkload.LEASES))
+        .filter(it -> Habit.of(it).map(habit -> has(habit, spec)).orElse(true))
         .filter(it ->
             !it.equals(BuiltInWorkload.DELETES) || deletes(spec, system.clients().operations()))
         .toList();
@@ -182,10 +196,11 @@ public record TestSetup(
    * are pinned, so those runs have none.
    */
   public static RunSpec withUsualExtras(RunSpec spec, Backend hosting) {
+    List<String> extras = new ArrayList<>(List.of(BuiltInWorkload.DELETES, BuiltInWorkload.LEASES));
+    Stream.of(Habit.values()).map(Habit::word).forEach(extras::add);
     return hosting.deterministic() || !spec.bug().isEmpty()
         ? spec
-        : spec.withVariety(
-            spec.variety().withExtras(List.of(BuiltInWorkload.DELETES, BuiltInWorkload.LEASES)));
+        : spec.withVariety(spec.variety().withExtras(extras));
   }
 
   /** The faults that the hosting can inject into the system. */
@@ -226,13 +241,15 @@ public record TestSetup(
     }
   }
 
-  /** The usual workload, unless the client has no registers and supports only one other. */
-  String defaultWorkload(String usual) {
+  /** The usual workload, or all that the client supports if it has no registers. */
+  List<String> defaultWorkloads(String usual) {
     List<String> served = new ArrayList<>(workloads.withOwn(Workloads.strict()));
     served.removeAll(unserved().keySet());
-    return served.size() == 1 && !system.clients().operations().contains("read")
-        ? served.getFirst()
-        : usual;
+    return served.isEmpty()
+            || served.contains(usual)
+            || system.clients().operations().contains("read")
+        ? List.of(usual)
+        : served;
   }
 
   /** The workloads that cannot be run on the system, each with the reason. */

@@ -3,6 +3,7 @@ package dev.assay.engine.system;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.engine.Backend;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
@@ -77,13 +78,21 @@ public final class Descriptions {
   public static RunSpec defaults(Description description, RunSpec usual) {
     Description.Defaults own = description.defaults();
     return usual
-        .withCluster((description.hasCommand() ? Backends.NAMESPACE : Backends.DOCKER).name())
+        .withCluster(usualHosting(description).name())
         .withFaultPolicy(usual.faultPolicy().steadyIf(own.steadyPartitions()))
         .withNodes(own.nodes().orElse(usual.nodes()))
         .withClients(
             own.concurrency().orElse(usual.concurrency()),
             own.rate().map(Integer::doubleValue).orElse(usual.rate()),
             own.timeLimit().map(Duration::toMillis).orElse(usual.timeLimitMillis()));
+  }
+
+  /** The built-in systems are known to work on virtual time, where no busy machine ends a lease. */
+  private static Backend usualHosting(Description description) {
+    if (description.isStock() && Backends.VIRTUAL.unavailable().isEmpty()) {
+      return Backends.VIRTUAL;
+    }
+    return description.hasCommand() ? Backends.NAMESPACE : Backends.DOCKER;
   }
 
   /** The given workloads if there are any, or else the description's; may be empty. */
@@ -115,6 +124,7 @@ public final class Descriptions {
         namespace ? !description.hasCommand() : !description.hasImage(),
         namespace
             ? "the description file has no command: add one, or use --cluster docker"
-            : "--cluster docker needs the key image or programs in the description file");
+            : "--cluster docker needs the key image, or command and programs, in the description"
+                + " file");
   }
 }

@@ -4,6 +4,7 @@ import dev.assay.plugin.ProgramClient;
 import dev.assay.plugin.program.ClientProcess;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -48,7 +49,7 @@ public final class ClientSelfTest {
       throws InterruptedException {
     ProgramClient client = new ProgramClient(process);
     try {
-      process.awaitReady(millis);
+      process.awaitReady(millis, Map.of());
       if (process.declares("read", "write")) {
         var _ = client.read(key);
         client.write(key, 1);

@@ -1,10 +1,12 @@
 package dev.assay.plugin.clients;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lock.FencingChecker;
 import dev.assay.core.spi.Operation;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
+import dev.assay.plugin.ProgramClient;
 import dev.assay.plugin.program.Answers;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class LockCalls implements WorkloadCalls {
   private static final String PATIENCE = "patienceMillis";
   private static final String ACQUIRE_PERMIT = "acquire-permit";
+
+  private static final Set<String> REFUSALS =
+      Stream.concat(NotDoneException.REFUSALS.stream(), Stream.of(NotDoneException.CANCELLED))
+          .collect(Collectors.toUnmodifiableSet());
 
   private final String scope;
   private final int process;
@@ -65,7 +74,7 @@ final class LockCalls implements WorkloadCalls {
     leases |= value.containsKey(PATIENCE);
     int before = session.get();
     try {
-      return call(client, operation.f(), scope + "-" + operation.key(), value);
+      return withHabits(client, operation.f(), scope + "-" + operation.key(), value);
     } catch (NotDoneException refused) {
       if (isLoss(refused)) {
         session.incrementAndGet();
@@ -76,6 +85,48 @@ final class LockCalls implements WorkloadCalls {
       if (leases && LockStates.RELEASES.contains(operation.f()) && session.get() == before) {
         session.incrementAndGet();
       }
+    }
+  }
+
+  @Override
+  public Set<String> refusals() {
+    return REFUSALS;
+  }
+
+  private @Nullable Object withHabits(OperationClient client, String f, String key, Map<?, ?> value)
+      throws Exception {
+    if (!(client instanceof ProgramClient program)) {
+      return call(client, f, key, value);
+    }
+    if (value.containsKey(Habit.DOWNGRADE) && LockStates.RELEASES.contains(f)) {
+      return null;
+    }
+    boolean raced =
+        value.get(Habit.RACE_MILLIS) instanceof Long millis
+            && program.process().awaitWake(Duration.ofMillis(millis));
+    program.addToNext(
+        Habit.CANCEL_MICROS, value.get(Habit.CANCEL_MICROS) instanceof Long micros ? micros : 0);
+    Object result = call(client, f, key, value);
+    if (value.get(Habit.NESTED) instanceof Boolean enters) {
+      nest(client, key, enters);
+    }
+    if (!raced) {
+      return result;
+    }
+    Map<Object, Object> marked = new LinkedHashMap<>(result instanceof Map<?, ?> own ? own : value);
+    marked.put(Habit.RACED, true);
+    return marked;
+  }
+
+  /** A holder that is refused its own lock has lost it. Its claim just before still counts. */
+  private void nest(OperationClient client, String key, boolean enters) throws Exception {
+    try {
+      var _ = client.call(enters ? "reenter" : "release-inner", key, owner);
+    } catch (NotDoneException refused) {
+      loss =
+          refused.is(NotDoneException.HELD) || isLoss(refused)
+              ? new NotDoneException(NotDoneException.EXPIRED)
+              : null;
     }
   }
 
@@ -155,6 +206,9 @@ final class LockCalls implements WorkloadCalls {
   }
 
   private static String acquisition(Map<?, ?> value) {
+    if (value.containsKey(Habit.DOWNGRADE)) {
+      return Habit.DOWNGRADE;
+    }
     if (value.get(LockStates.SHARED) instanceof Boolean shared) {
       return shared ? "acquire-read" : "acquire-write";
     }

@@ -1,16 +1,22 @@
 package dev.assay.plugin.description;
 
+import dev.assay.checker.lease.LeaseClaims;
+import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.plugin.app.host.ClassProgram;
+import dev.assay.plugin.clients.ClientJvm;
 import dev.assay.plugin.system.HostedProtocol;
 import dev.assay.plugin.system.ProtocolSystem;
+import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
 
 /** The key {@code client} of a description. */
 final class ClientChoice {
@@ -23,18 +29,34 @@ final class ClientChoice {
 
   final Optional<String> program;
   final Optional<String> protocol;
+  private final Optional<Template> classPath;
+  private final boolean stock;
   private final Optional<String> follows;
   private final Map<String, Template> options;
   private final YamlValue client;
 
   /** {@code script} reads the program, and options may use the {@code global} placeholders. */
   ClientChoice(YamlValue top, Function<YamlValue, String> script, Map<String, String> global) {
-    client = top.get("client").withKeys("program protocol follows options");
-    program = client.get("program").optional(script);
+    client = top.get("client").withKeys("program class class-path protocol follows options");
+    YamlValue path = client.get("class-path");
+    path.require(
+        path.present() == client.get("class").present(), "give class and class-path together");
+    classPath = path.optional(value -> Template.of(value, value.text(), global));
+    program =
+        client
+            .get("program")
+            .optional(script)
+            .or(() -> client.get("class").optional(ClientChoice::jvm));
+    stock = top.get("system").present();
     protocol = client.get("protocol").optional(value -> value.oneOf("protocol", PROTOCOLS));
     boolean omitted = !client.present() && !top.path().isEmpty();
     client.require(
-        omitted || program.isPresent() != protocol.isPresent(), "give either program or protocol");
+        omitted
+            || Stream.of("program", "class", "protocol")
+                    .filter(it -> client.get(it).present())
+                    .count()
+                == 1,
+        "give one of program, class and protocol");
     String suited = "one of the protocols " + String.join(", ", CONFIGURABLE);
     follows =
         client.get("follows").optional(value -> value.oneOf("value", List.of("node", "leader")));
@@ -56,7 +78,42 @@ final class ClientChoice {
   }
 
   boolean followsLeader() {
-    return follows.equals(Optional.of("leader"));
+    return follows.map("leader"::equals).orElse(stock && program.isPresent());
+  }
+
+  /** The script that runs a class. Its own jars come first, and Assay's last. */
+  private static String jvm(YamlValue name) {
+    String type = name.text("[\\p{L}_$][\\p{L}\\d_$.]{0,300}", "the full name of a Java class");
+    return Template.inFolder(
+        "exec \"$ASSAY_JAVA\" %s -cp \"$ASSAY_CLASS_PATH\" %s '%s'"
+            .formatted(
+                String.join(
+                    " ", JvmFlags.of("native", "unsafe", "collector", "quick", "application")),
+                ClassProgram.class.getName(),
+                type));
+  }
+
+  /** The values that only its program gets, besides the placeholders' own. */
+  Map<String, String> values(Map<String, String> placeholders, LeaseClaims lease) {
+    Map<String, String> all = new TreeMap<>(placeholders);
+    if (lease.isClaimed() && (stock || classPath.isPresent())) {
+      all.put("lease-millis", Long.toString(lease.millis()));
+    }
+    classPath.ifPresent(own -> {
+      all.put("java", System.getProperty("java.home") + "/bin/java");
+      all.put(
+          "class-path",
+          String.join(
+              File.pathSeparator,
+              own.fill(placeholders),
+              jar(ClassProgram.class),
+              jar(JsonParser.class)));
+    });
+    return all;
+  }
+
+  private static String jar(Class<?> type) {
+    return ClientJvm.path(type.getProtectionDomain().getCodeSource().getLocation()).toString();
   }
 
   /** A relative path starts at the description's folder. */

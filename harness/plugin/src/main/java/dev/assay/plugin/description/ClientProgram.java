@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record ClientProgram(Description description, Map<String, String> settings) implements Membership {
   /** Stands for the greeting if there is no program, as in a group that clients do not use. */
   private static final Greeting NO_PROGRAM =
-      new Greeting(Set.of(), false, "", "", 0, "", true, 0, 0);
+      new Greeting(Set.of(), false, "", "", 0, "", true, 0, 0, Set.of());
 
   /** Starts the program once, without a server. */
   Greeting greeting() {
@@ -33,7 +33,13 @@ record ClientProgram(Description description, Map<String, String> settings) impl
 
   /** Starts the program with these values of the placeholders, and waits until it is ready. */
   ProgramClient start(Map<String, String> values) throws IOException {
-    return ProgramClient.start(Objects.requireNonNull(values.get("address")), words(values));
+    return ProgramClient.ready(launch(values), Map.of());
+  }
+
+  /** Starts the program with these values, and does not wait. */
+  ClientProcess launch(Map<String, String> values) throws IOException {
+    String address = Objects.requireNonNull(values.get("address"));
+    return ClientProcess.start(address, words(values), ClientProcess.TIMEOUT_MILLIS, true);
   }
 
   /**
@@ -49,7 +55,7 @@ record ClientProgram(Description description, Map<String, String> settings) impl
             description.name, description.client.program.orElseThrow(), Duration.ofSeconds(10));
     try {
       Hook.Result end =
-          trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
+          trial.run(values(description.placeholders.withoutCluster(settings)), trial.timeout());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
             "run without a server, the client program wrote no greeting (operation list) and "
@@ -63,7 +69,11 @@ record ClientProgram(Description description, Map<String, String> settings) impl
   }
 
   private List<String> words(Map<String, String> given) {
-    return Placeholders.words(description.client.program.orElseThrow(), given);
+    return Placeholders.words(description.client.program.orElseThrow(), values(given));
+  }
+
+  private Map<String, String> values(Map<String, String> placeholders) {
+    return description.client.values(placeholders, description.lease);
   }
 
   @Override

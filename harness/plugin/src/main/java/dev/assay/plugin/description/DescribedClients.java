@@ -1,15 +1,18 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.fault.ClientSite;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.steer.HoldsLeases;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.plugin.ProgramClient;
 import dev.assay.plugin.clients.OperationClients;
 import dev.assay.plugin.clients.WorkloadCalls;
 import dev.assay.plugin.system.HostedProtocol;
@@ -214,6 +217,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
   }
 
   @Override
+  public Set<String> habits() {
+    return protocol == null ? program.greeting().habits() : Set.of();
+  }
+
+  @Override
   public boolean arePrograms() {
     return protocol == null;
   }
@@ -231,15 +239,23 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
     if (protocol != null) {
       return protocol.clients().clients(workload, address, scope, timeoutMillis);
     }
+    // Each site has a factory of its own.
+    SharedProgram shared = new SharedProgram();
     return OperationClients.declaring(
         operations(),
         workload.name(),
         scope,
         _ -> "",
-        node ->
-            program
-                .start(clientValues(node, address))
-                .naming(answered -> namesByAddress.getOrDefault(answered, answered)));
+        node -> {
+          Map<String, String> values = clientValues(node, address);
+          boolean sited =
+              ClientSite.current().filter(it -> !it.equals(ClientSite.PLAIN)).isPresent();
+          ProgramClient client =
+              sited && HoldsLeases.shareIn(workload)
+                  ? shared.open(() -> program.launch(values))
+                  : program.start(values);
+          return client.naming(answered -> namesByAddress.getOrDefault(answered, answered));
+        });
   }
 
   private Map<String, String> clientValues(String node, Function<String, String> proxy) {

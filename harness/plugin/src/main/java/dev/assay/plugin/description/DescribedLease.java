@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.lease.LeaseClaims;
+import java.time.Duration;
 import java.util.List;
 
 /** Reads {@code subject}, and the claims on leases. */
@@ -13,13 +14,20 @@ final class DescribedLease {
     YamlValue clock = claims.get("lease-clock");
     YamlValue notice = claims.get("loss-noticed-within");
     YamlValue subject = top.get("subject");
-    boolean ofClient = is(subject, "subject", "server", "client");
+    YamlValue handover = claims.get("handover");
+    boolean ofClient =
+        subject.present()
+            ? is(subject, "subject", "server", "client")
+            : top.get("system").present() && lease.present() && !lease.scalar().equals("none");
     boolean wall = is(clock, "clock", "monotonic", "wall");
     String missing = "needs claims.lease, the time that a lease or session lasts";
     boolean lasts = lease.present() && !lease.scalar().equals("none");
     subject.require(!ofClient || lasts, missing);
     clock.require(!clock.present() || lasts, missing);
     notice.require(!notice.present() || lasts, missing);
+    handover.require(!handover.present() || lasts, missing);
+    YamlValue code = top.get("client").get("class");
+    code.require(!code.present() || lasts, missing);
     if (!lasts) {
       return lease.present() ? LeaseClaims.NONE : LeaseClaims.of(LeaseClaims.UNSTATED);
     }
@@ -28,7 +36,13 @@ final class DescribedLease {
         millis >= LeaseClaims.MIN_MILLIS && millis <= LeaseClaims.MAX_MILLIS,
         "must be from 100ms to 5m");
     long noticeMillis = notice.optional(DescribedLease::notice).orElse(LeaseClaims.UNSTATED);
-    return new LeaseClaims(millis, noticeMillis, wall, ofClient, false);
+    long handoverMillis = handover.optional(it -> it.time().toMillis()).orElse(0L);
+    return new LeaseClaims(millis, noticeMillis, wall, ofClient, false, handoverMillis);
+  }
+
+  /** Enough for the required situations of holders, and for three failovers among them. */
+  static Duration timeLimit(LeaseClaims lease) {
+    return Duration.ofMillis(20 * lease.millis()).plusSeconds(10);
   }
 
   private static boolean is(YamlValue value, String what, String usual, String other) {

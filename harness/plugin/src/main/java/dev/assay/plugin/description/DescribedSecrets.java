@@ -53,6 +53,12 @@ public final class DescribedSecrets {
             add(value);
           }
         });
+    entries(top.get("set"))
+        .forEach((key, value) -> {
+          if (description.isStock() && Secrets.isName(key)) {
+            add(value);
+          }
+        });
     for (DescribedGroup group : groups) {
       entries(top.get("groups").get(group.name).get("set"))
           .forEach((key, value) -> {
@@ -96,7 +102,9 @@ public final class DescribedSecrets {
             .orElseGet(() -> Secrets.isName(own));
       }
     }
-    return description.isOfCommands() ? Secrets.isName(setting) : keys.contains(key);
+    return (description.isOfCommands() || description.isOfSystem(key))
+        ? Secrets.isName(setting)
+        : keys.contains(key);
   }
 
   /** Whether the hook {@code init} of any group prints a secret. */

@@ -64,7 +64,7 @@ public record DescribedSystem(
     ServerDefinition server =
         description.isOfCommands()
             ? ofGreeting(program, hooks, probes)
-            : ofFile(builtIn, hooks, probes)
+            : ofFile(settings, builtIn, hooks, probes)
                 .with(Abilities.Bootstrap.class, clients)
                 .with(Abilities.AfterStart.class, hooks.has(StartHook.NAME) ? started : null);
     return new SystemDefinition(
@@ -78,11 +78,18 @@ public record DescribedSystem(
   }
 
   private ServerDefinition ofFile(
-      @Nullable SystemDefinition builtIn, NodeHooks hooks, NodeProbes probes) {
+      Map<String, String> settings,
+      @Nullable SystemDefinition builtIn,
+      NodeHooks hooks,
+      NodeProbes probes) {
     DescribedLauncher launcher = new DescribedLauncher(description, hooks, "");
+    ServerDefinition server =
+        description.isStock()
+            ? new StockServer(description, launcher, settings, builtIns).definition(claims(builtIn))
+            : new ServerDefinition(name(), launcher, probes, claims(builtIn))
+                .with(Abilities.Containers.class, launcher);
     String checked = description.claims.checkedFiles();
-    return withClaims(new ServerDefinition(name(), launcher, probes, claims(builtIn)))
-        .with(Abilities.Containers.class, launcher)
+    return withClaims(server)
         .with(DescribedSecrets.class, description.secrets())
         .with(Abilities.CheckedFiles.class, Abilities.CheckedFiles.matching(checked))
         .with(Membership.class, description.changesMembers() ? hooks : null)
@@ -115,6 +122,7 @@ public record DescribedSystem(
     String plain = key.replaceFirst("^older\\.", "");
     if (!description.isOfCommands()
         && description.groups.stream().noneMatch(group -> group.takes(key))
+        && !description.isOfSystem(key)
         && !description.isVariable(plain)) {
       description.placeholders.check(plain, value, description.secrets().includes(key));
     }
@@ -135,7 +143,9 @@ public record DescribedSystem(
     return Optional.of(builtIn.server().lease())
         .filter(LeaseClaims::isClaimed)
         .map(usual -> own.isClaimed() ? own : usual)
-        .map(it -> new LeaseClaims(it.millis(), 0, own.wallClock(), own.ofClient(), true))
+        .map(it ->
+            new LeaseClaims(
+                it.millis(), 0, own.wallClock(), own.ofClient(), true, own.handoverMillis()))
         .orElse(null);
   }
 

@@ -50,10 +50,18 @@ public final class Description {
   /** It is part of a status query. */
   private static final Duration STATE_TIMEOUT = Duration.ofSeconds(1);
 
+  /** Two locks with a holder and two waiters each. Every client program costs a start. */
+  private static final int LIBRARY_CLIENTS = 6;
+
   final String name;
 
   /** The port for clients, or {@link Placeholders#ANY_PORT}. */
   final int port;
+
+  /** The built-in system that its nodes run, and that system's settings. */
+  final Optional<String> system;
+
+  final Map<String, Template> set;
 
   final Placeholders placeholders;
   final Optional<String> command;
@@ -141,7 +149,8 @@ public final class Description {
         top.withKeys(
             "name "
                 + SERVER_KEYS
-                + " actions vary snapshot-after snapshot-log non-voters defaults groups subject");
+                + " actions vary snapshot-after snapshot-log non-voters defaults groups subject"
+                + " system set");
     String name =
         top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
     return new Description(top, name, DescribedGroup.names(top.get("groups"), name));
@@ -155,7 +164,8 @@ public final class Description {
   private Description(YamlValue top, String name, List<String> groupNames, boolean ofCommands) {
     this.name = name;
     this.top = top;
-    port = ofCommands ? Placeholders.ANY_PORT : top.get("port").integer(1, 65_535);
+    system = system(top);
+    port = ofCommands ? Placeholders.ANY_PORT : port(top.get("port"), system);
     placeholders = new Placeholders(top, port, groupNames);
     Map<String, String> global = placeholders.global(Map.of());
     Map<String, String> node = placeholders.withoutCluster(Map.of());
@@ -163,8 +173,9 @@ public final class Description {
         ofCommands ? Template::literalScript : value -> Template.script(value, node.keySet());
     command = top.get("command").optional(script);
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
-    top.require(
-        ofCommands || command.isPresent() || image.isPresent(), "command or image is missing");
+    boolean startable = ofCommands || hasCommandOrSystem() || image.isPresent();
+    top.require(startable, "command, system or image is missing");
+    set = templates(top.get("set"), "[\\w.-]+", "a setting's name", global);
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
@@ -188,8 +199,35 @@ public final class Description {
     snapshotLog = top.get("snapshot-log").optional(Description::linePattern).orElse("");
     nonVoters = top.get("non-voters").list(it -> it.text("n[1-9]", "a node's name, such as n4"));
     secrets = new DescribedSecrets(top, this);
-    workloads = top.get("defaults").get("workloads");
-    var _ = workloads.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
+    workloads = workloads(top.get("defaults").get("workloads"));
+  }
+
+  private static YamlValue workloads(YamlValue names) {
+    var _ = names.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
+    return names;
+  }
+
+  /** A built-in system brings all that starts and observes its nodes. */
+  private static Optional<String> system(YamlValue top) {
+    YamlValue system = top.get("system");
+    List<String> known = StockServer.PORTS.keySet().stream().sorted().toList();
+    for (String key : List.of("command", "image", "files", "hooks", "actions", "vary")) {
+      top.get(key)
+          .require(!system.present() || !top.get(key).present(), "cannot stand beside system");
+    }
+    // In a group, this key has the group's settings.
+    top.get("set")
+        .require(
+            system.present() || !top.path().isEmpty() || !top.get("set").present(),
+            "needs the key system");
+    return system.optional(value -> value.oneOf("system", known));
+  }
+
+  private static int port(YamlValue port, Optional<String> system) {
+    return system
+        .filter(_ -> !port.present())
+        .map(StockServer.PORTS::get)
+        .orElseGet(() -> port.integer(1, 65_535));
   }
 
   private static List<DescribedGroup> groups(
@@ -284,7 +322,8 @@ public final class Description {
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
                 + " isolated-log-writes clock-drift file-system partial-partitions invariants"
-                + " restarts disk-wipe disk-rollback lease lease-clock loss-noticed-within");
+                + " restarts disk-wipe disk-rollback lease lease-clock loss-noticed-within"
+                + " handover");
     boolean restarts = claims.get("restarts").optional(YamlValue::bool).orElse(true);
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     claims.get("restarts").require(restarts || !keepsData, "false needs keeps-data: false");
@@ -385,12 +424,23 @@ public final class Description {
     }
     faults.add(FaultNames.NONE);
     actions.forEach(action -> faults.add(ActionNames.kind(action.name())));
+    Optional<LeaseClaims> library = Optional.of(lease).filter(it -> isStock() && it.ofClient());
     return new Defaults(
         defaults.get("faults").list(value -> value.oneOf("fault", faults)),
-        defaults.get("nodes").optional(value -> value.integer(1, 9)),
-        defaults.get("concurrency").optional(value -> value.integer(1, 500)),
+        // The replicas of Redis may lose a lock by design.
+        defaults
+            .get("nodes")
+            .optional(value -> value.integer(1, 9))
+            .or(() -> system.filter("redis"::equals).map(_ -> 1)),
+        defaults
+            .get("concurrency")
+            .optional(value -> value.integer(1, 500))
+            .or(() -> library.map(_ -> LIBRARY_CLIENTS)),
         defaults.get("rate").optional(value -> value.integer(0, 1_000_000)),
-        defaults.get("time-limit").optional(YamlValue::time),
+        defaults
+            .get("time-limit")
+            .optional(YamlValue::time)
+            .or(() -> library.map(DescribedLease::timeLimit)),
         defaults.get("steady-partitions").optional(YamlValue::bool).orElse(false));
   }
 
@@ -421,13 +471,25 @@ public final class Description {
         && environment.containsKey(setting.substring(VARIABLE.length()));
   }
 
+  /** Whether a run's setting is meant for the built-in system that it names. */
+  boolean isOfSystem(String setting) {
+    return system.filter(it -> setting.startsWith(it + ".")).isPresent();
+  }
+
+  /** Whether its nodes run a built-in system. */
+  public boolean isStock() {
+    return system.isPresent();
+  }
+
   public Defaults defaults() {
     return defaults;
   }
 
   /** Whether all nodes can run in containers. */
   public boolean hasImage() {
-    return servers().allMatch(each -> each.image.isPresent() || !each.programs.isEmpty());
+    return servers()
+        .allMatch(each ->
+            each.image.isPresent() || (each.command.isPresent() && !each.programs.isEmpty()));
   }
 
   private Stream<Description> servers() {
@@ -464,11 +526,17 @@ public final class Description {
 
   /** Whether all nodes can run outside containers. */
   public boolean hasCommand() {
-    return servers().allMatch(each -> each.command.isPresent());
+    return servers().allMatch(Description::hasCommandOrSystem);
+  }
+
+  private boolean hasCommandOrSystem() {
+    return command.isPresent() || system.isPresent();
   }
 
   /** Whether its command or its list of programs names Java. */
   public boolean runsJava() {
-    return programs.contains("java") || command.orElse("").matches("(?s).*\\bjava\\b.*");
+    // The built-in systems have their own archives.
+    return system.isEmpty()
+        && (programs.contains("java") || command.orElse("").matches("(?s).*\\bjava\\b.*"));
   }
 }

@@ -95,7 +95,12 @@ record Template(String text) {
 
   /** Like {@link #script}, for a command that has no placeholders, whatever it looks like. */
   static String literalScript(YamlValue value) {
-    return IN_FOLDER + value.text();
+    return inFolder(value.text());
+  }
+
+  /** A script that runs in the description's folder. */
+  static String inFolder(String script) {
+    return IN_FOLDER + script;
   }
 
   /** Follows the quotes and substitutions of a shell command. */

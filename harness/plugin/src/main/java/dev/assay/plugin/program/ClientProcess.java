@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -25,14 +27,17 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A running client program, which has at most one open operation. If it exits, times out or writes
- * anything but that operation's completion, it is killed, and every later request fails. A
- * {@linkplain ClientSite resident} program has no timeout, since the runner knows whether a fault
- * is blocking it.
+ * A running client program, which has at most one open operation for each of its threads. If it
+ * exits, times out or writes anything but such an operation's completion, it is killed, and every
+ * later request fails. A {@linkplain ClientSite resident} program has no timeout, since the runner
+ * knows whether a fault is blocking it.
  */
 public final class ClientProcess implements AutoCloseable {
   /** The usual time for an operation. */
   public static final long TIMEOUT_MILLIS = 4_000;
+
+  /** The field with the time for which an operation may wait for a lock. */
+  public static final String WAIT_MILLIS = "waitMillis";
 
   /** The environment variable that holds {@code host:port} of the node. */
   private static final String ADDRESS_VARIABLE = "ASSAY_ADDRESS";
@@ -69,7 +74,8 @@ public final class ClientProcess implements AutoCloseable {
   private volatile String answeredBy = "";
   private volatile String lastLine = "";
   private volatile Map<String, String> state = Map.of();
-  private @Nullable Open open;
+  private final Map<Long, Open> open = new LinkedHashMap<>();
+  private final ClientSite site = ClientSite.current().orElse(ClientSite.PLAIN);
   private volatile Greeting greeting = Greeting.NONE;
   private long lastId;
   private boolean answered;
@@ -90,8 +96,9 @@ public final class ClientProcess implements AutoCloseable {
   }
 
   /** Any completion but {@code info}, which retires a program, shows that it is usable. */
-  public void awaitReady(long millis) throws IOException, InterruptedException {
-    Completion completion = ask("read", READY, null, 0, millis);
+  public void awaitReady(long millis, Map<String, Long> fields)
+      throws IOException, InterruptedException {
+    Completion completion = ask("read", READY, null, fields, millis);
     if (completion.type() == Completion.Type.INFO) {
       throw completion.unknown();
     }
@@ -184,13 +191,12 @@ public final class ClientProcess implements AutoCloseable {
   }
 
   private synchronized void accept(Completion completion, String line) {
-    Open awaited = open;
-    if (awaited == null || completion.id() != awaited.id()) {
+    Open awaited = open.remove(completion.id());
+    if (awaited == null) {
       throw new IllegalArgumentException(
           "a completion of the operation %d, which is not pending: %s"
               .formatted(completion.id(), Completion.shown(line)));
     }
-    open = null;
     answered = true;
     answeredBy = completion.answeredBy();
     state = completion.state();
@@ -204,21 +210,24 @@ public final class ClientProcess implements AutoCloseable {
       broken = why;
       LOG.debug("{}", why);
     }
-    if (open != null) {
-      open.completion().completeExceptionally(new IOException(broken));
-      open = null;
-    }
+    open.values().forEach(each -> each.completion().completeExceptionally(new IOException(broken)));
+    open.clear();
     machine.kill(process);
   }
 
-  /** Performs an operation, which may wait for a lock for {@code patienceMillis}, or 0. */
-  public Completion ask(String f, String key, @Nullable Object value, long patienceMillis)
+  /** See {@link ClientSite#awaitWake}. */
+  public boolean awaitWake(Duration limit) throws InterruptedException {
+    return site.awaitWake(limit);
+  }
+
+  /** Performs an operation with these further fields, such as {@link #WAIT_MILLIS}. */
+  public Completion ask(String f, String key, @Nullable Object value, Map<String, Long> fields)
       throws IOException, InterruptedException {
-    return ask(f, key, value, patienceMillis, limitMillis);
+    return ask(f, key, value, fields, limitMillis);
   }
 
   private Completion ask(
-      String f, String key, @Nullable Object value, long patienceMillis, long waitMillis)
+      String f, String key, @Nullable Object value, Map<String, Long> fields, long waitMillis)
       throws IOException, InterruptedException {
     Open asked = opened();
     ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -228,10 +237,9 @@ public final class ClientProcess implements AutoCloseable {
           .writeStringProperty("f", f)
           .writeStringProperty("key", key)
           .writePOJOProperty("value", greeting.text() ? text(value) : value)
-          .writeNumberProperty("timeoutMillis", timeoutMillis + patienceMillis);
-      if (patienceMillis > 0) {
-        json.writeNumberProperty("waitMillis", patienceMillis);
-      }
+          .writeNumberProperty(
+              "timeoutMillis", timeoutMillis + fields.getOrDefault(WAIT_MILLIS, 0L));
+      new TreeMap<>(fields).forEach(json::writeNumberProperty);
       json.writeEndObject().writeRaw('\n');
     }
     send(line, waitMillis);
@@ -320,7 +328,7 @@ public final class ClientProcess implements AutoCloseable {
       throw new IOException(broken);
     }
     Open next = new Open(++lastId, new CompletableFuture<>());
-    open = next;
+    open.put(next.id(), next);
     answeredBy = "";
     return next;
   }

@@ -30,7 +30,8 @@ public record Greeting(
     String server,
     boolean keepsData,
     int largestValue,
-    long leaseMillis) {
+    long leaseMillis,
+    Set<String> habits) {
   /** The defaults for a program that sends no greeting. */
   public static final Greeting NONE =
       new Greeting(
@@ -42,7 +43,8 @@ public record Greeting(
           "",
           true,
           0,
-          LeaseClaims.UNSTATED);
+          LeaseClaims.UNSTATED,
+          Set.of());
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long START_MILLIS = 10_000;
@@ -57,11 +59,9 @@ public record Greeting(
       if (json.has("id") || !json.path("operations").isArray()) {
         return Optional.empty();
       }
-      Set<String> operations = new TreeSet<>();
-      json.path("operations").forEach(f -> operations.add(f.asString("")));
       return Optional.of(
           new Greeting(
-              Collections.unmodifiableSet(operations),
+              words(json.path("operations")),
               json.path("text").asBoolean(false),
               json.path("consistency").asString(NONE.consistency),
               json.path("log").asString(""),
@@ -69,10 +69,17 @@ public record Greeting(
               json.path("server").asString(""),
               json.path("keepsData").asBoolean(true),
               Math.clamp(json.path("largestValue").asLong(0), 0, Integer.MAX_VALUE),
-              json.path("leaseMillis").asLong(NONE.leaseMillis)));
+              json.path("leaseMillis").asLong(NONE.leaseMillis),
+              words(json.path("habits"))));
     } catch (JacksonException _) {
       return Optional.empty();
     }
+  }
+
+  private static Set<String> words(JsonNode list) {
+    Set<String> words = new TreeSet<>();
+    list.forEach(each -> words.add(each.asString("")));
+    return Collections.unmodifiableSet(words);
   }
 
   /** Gets a program's greeting by starting it with no input and an unusable address. */

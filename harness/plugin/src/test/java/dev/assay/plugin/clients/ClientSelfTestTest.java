@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +72,7 @@ class ClientSelfTestTest {
       }
       assertThatIOException()
           .isThrownBy(() -> {
-            client.awaitReady(100);
+            client.awaitReady(100, Map.of());
             var _ = new ProgramClient(client).read("k");
           });
       assertThat(client.why()).contains("within 100 ms", "waits for x").hasLineCount(1);

@@ -217,7 +217,7 @@ class ProgramClientTest {
   @Test
   void anEmptyErrorIsSaidToBeEmpty() throws Exception {
     try (ProgramClient client = saying("{\"id\":$id,\"type\":\"info\",\"error\":\"\"}")) {
-      assertThatThrownBy(() -> client.process().awaitReady(MILLIS))
+      assertThatThrownBy(() -> client.process().awaitReady(MILLIS, Map.of()))
           .hasMessage("the client program answered info and left its error empty");
     }
   }

@@ -9,6 +9,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.system.Claims.PowerLoss;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -181,6 +182,25 @@ final class DescriptionTest {
     String merged = "files: &f {A: 1, B: 1}\nenvironment: {<<: [*f, {B: 2, C: 2}], A: 3}";
     assertThat(read(LEAST + merged).environment)
         .isEqualTo(Map.of("A", new Template("3"), "B", new Template("1"), "C", new Template("2")));
+  }
+
+  @Test
+  void aStockServerBringsItsPortAndIsTrustedByALibrary() throws IOException {
+    String stock = "name: a\nsystem: zookeeper\nclient: {class: a.B, class-path: c}\n";
+    Description library = read(stock + "claims: {lease: 2s, handover: 300ms}");
+    assertThat(library.port).isEqualTo(2181);
+    assertThat(library.client.followsLeader()).isTrue();
+    assertThat(library.lease)
+        .isEqualTo(new LeaseClaims(2_000, LeaseClaims.UNSTATED, false, true, false, 300));
+    assertThat(read(stock.replace("zookeeper", "redis") + "claims: {lease: 1s}").defaults().nodes())
+        .contains(1);
+    refused(stock, ":3: client.class: needs claims.lease");
+    refused(stock + "command: x", ":4: command: cannot stand beside system");
+    refused(stock.replace("zookeeper", "zookeper"), ":2: system: ", "did you mean zookeeper");
+    refused(stock.replace("a.B", "\"a';b\""), ":3: client.class: ", "name of a Java class");
+    refused(stock.replace(", class-path: c", ""), "give class and class-path together");
+    refused(LEAST + "set: {a: b}", ":5: set: needs the key system");
+    refused(LEAST + "claims: {handover: 1s}", ":5: claims.handover: needs claims.lease");
   }
 
   @Test

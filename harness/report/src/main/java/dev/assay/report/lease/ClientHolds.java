@@ -32,7 +32,8 @@ import java.util.stream.Collectors;
 /** The waits and holds of the clients of one lock or election. */
 final class ClientHolds {
   private static final Set<String> ANOMALIES =
-      Set.of("two-holders", "two-leaders", "too-many-holders", "no-grant", "lease-lost");
+      Set.of(
+          "two-holders", "two-leaders", "too-many-holders", "no-grant", "late-grant", "lease-lost");
   private static final int LONGEST_KEY = 40;
 
   private final Guarantee broken;
@@ -85,7 +86,7 @@ final class ClientHolds {
     List<Hold> named =
         holds.stream().filter(it -> evidence.contains(it.grant().returnIndex())).toList();
     return switch (broken.anomaly()) {
-      case "no-grant" -> stall();
+      case "no-grant", "late-grant" -> stall();
       case "too-many-holders" -> named.isEmpty() ? Optional.empty() : crowd(named);
       case "lease-lost" -> named.stream().findFirst().map(this::loss);
       default -> named.size() < 2 ? Optional.empty() : overlap(named.get(0), named.get(1));

@@ -1,7 +1,4 @@
 package dev.assay.search.protocol;
-import dev.assay.core.run.RunFiles;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 import dev.assay.batch.Shard;
 import dev.assay.batch.cover.CoverPlanner;
@@ -10,6 +7,7 @@ import dev.assay.batch.cover.Missing;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.run.RunFiles;
 import dev.assay.engine.cover.CoverRun;
 import dev.assay.engine.cover.CoverScope;
 import dev.assay.engine.cover.SystemTraits;
@@ -24,6 +22,7 @@ import dev.assay.search.trial.Target;
 import dev.assay.search.trial.Trial;
 import dev.assay.search.trial.TrialSetup;
 import dev.assay.search.trial.UnprovenFaults;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,10 +83,7 @@ public final class CoveringTrials implements Generator {
   private Optional<Job> trial(Predicate<Row> wanted, Turn turn) {
     Target allowed = turn.omission().from(target);
     List<String> kinds = unproven.worthTrying(allowed.kinds(), false);
-    Predicate<Row> possible =
-        row ->
-            kinds.contains(row.kind())
-                && (row.firstKind().isEmpty() || kinds.contains(row.firstKind()));
+    Predicate<Row> possible = row -> kinds.containsAll(row.kinds());
     return planner
         .next(
             wanted.and(possible),

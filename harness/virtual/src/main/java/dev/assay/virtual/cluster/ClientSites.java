@@ -1,5 +1,6 @@
 package dev.assay.virtual.cluster;
 
+import dev.assay.checker.lease.Habit;
 import dev.assay.checker.verdict.Words;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
@@ -27,6 +28,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +93,20 @@ final class ClientSites implements FaultFamily {
       return started;
     }
 
+    @Override
+    public boolean awaitWake(Duration limit) throws InterruptedException {
+      CompletableFuture<Boolean> woken = new CompletableFuture<>();
+      Runnable withdraw =
+          running().map(it -> it.awaitWake(() -> woken.complete(true))).orElse(() -> {});
+      try {
+        return Machine.current().await(woken, limit);
+      } catch (ExecutionException | TimeoutException _) {
+        return false;
+      } finally {
+        withdraw.run();
+      }
+    }
+
     private Optional<Job> running() {
       return Optional.ofNullable(job).filter(Job::hasProcesses);
     }
@@ -113,8 +131,11 @@ final class ClientSites implements FaultFamily {
     return sites.computeIfAbsent(client, Site::new);
   }
 
+  /** Of the clients that share a program, only the first has a site. */
   private List<Site> sites(FaultAction action) {
-    return action.clients().stream().map(it -> sites.computeIfAbsent(it, Site::new)).toList();
+    List<Integer> known = action.clients().stream().filter(sites::containsKey).toList();
+    return (known.isEmpty() ? action.clients() : known)
+        .stream().map(it -> sites.computeIfAbsent(it, Site::new)).toList();
   }
 
   @Override
@@ -137,6 +158,9 @@ final class ClientSites implements FaultFamily {
     if (hit.stream().noneMatch(site -> site.link.wasUsed())) {
       return Evidence.inapplicableNow(names(hit) + " had never connected to a node over TCP");
     }
+    if (Boolean.TRUE.equals(action.parameters().get(Habit.ONE_CONNECTION))) {
+      return delayOne(action, hit);
+    }
     boolean cuts = action.kind() == ActionKind.CLIENT_CUT;
     for (Site site : hit) {
       if (cuts) {
@@ -153,6 +177,27 @@ final class ClientSites implements FaultFamily {
         cuts ? "was dropped" : "is held back for %d ms".formatted(action.figure("delayMillis"));
     String proof = "a test message to %s %s".formatted(names(hit), proven ? fate : "arrived");
     return new Evidence(proven, proof, Map.of());
+  }
+
+  private Evidence delayOne(FaultAction action, List<Site> hit) throws InterruptedException {
+    long millis = action.figure("delayMillis");
+    List<Site> pools = hit.stream().filter(it -> it.link.connectionCount() > 1).toList();
+    pools.forEach(site -> site.link.delayOne(action.id(), millis * MILLI));
+    Deadline deadline = patience(action);
+    while (!pools.isEmpty() && !deadline.passed()) {
+      List<Site> slow = pools.stream().filter(it -> it.link.hasSlowed(action.id())).toList();
+      if (!slow.isEmpty()) {
+        Site site = slow.getFirst();
+        String proof =
+            "a reply on one of the %d connections of %s is held back for %d ms"
+                .formatted(site.link.connectionCount(), site.name, millis);
+        return new Evidence(true, proof, Map.of());
+      }
+      Deadline.in(LOOK).sleep();
+    }
+    pools.forEach(site -> site.link.end(action.id(), chances));
+    return Evidence.inapplicableNow(
+        names(hit) + (pools.isEmpty() ? " had no second connection" : " got no reply"));
   }
 
   private Evidence reset(FaultAction action) throws InterruptedException {

@@ -84,7 +84,8 @@ final class GuestThread {
 
   /** Makes a blocked call's handler run again. */
   void wake() {
-    if (waiting) {
+    Races races = process.job.races;
+    if (waiting && (races == null || !races.holdsBack(this))) {
       waiting = false;
       makeReady();
     }

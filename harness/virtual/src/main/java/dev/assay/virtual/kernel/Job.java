@@ -28,6 +28,9 @@ public final class Job {
   /** Its threads that would be ready to run if it were not paused. */
   final List<GuestThread> held = new ArrayList<>();
 
+  /** Null unless it is a resident client. */
+  @Nullable Races races;
+
   private int pauses;
   private final List<Runnable> listeners = new ArrayList<>();
   private @Nullable GuestProcess first;
@@ -43,6 +46,12 @@ public final class Job {
   public void reside(ClientLink connections, GuestClock own) {
     link = connections;
     clock = own;
+    races = new Races(guest);
+  }
+
+  /** See {@link Races#await}. Only for a resident client. */
+  public Runnable awaitWake(Runnable woken) {
+    return Objects.requireNonNull(races).await(woken);
   }
 
   /** Its threads do not run until each pause has ended. */

@@ -239,7 +239,9 @@ public final class Kernel implements AutoCloseable {
       if (!defers && !runToCall(thread)) {
         return;
       }
-      if (defers || guest.choices().nextInt(timing.preemption()) == 0 || observation.isStalled()) {
+      Races races = thread.process.job.races;
+      int calls = races != null && races.isUnderWay() ? 2 : timing.preemption();
+      if (defers || guest.choices().nextInt(calls) == 0 || observation.isStalled()) {
         guest.ready.add(thread);
         return;
       }

@@ -16,6 +16,8 @@ public final class ClientLink {
   private final Network network;
   private final Set<Integer> cuts = new TreeSet<>();
   private final Map<Integer, Long> delays = new TreeMap<>();
+  private final Map<Integer, Long> singleDelays = new TreeMap<>();
+  private final Map<Integer, Lane> slowLanes = new TreeMap<>();
   private final Set<Lane> stalled = new LinkedHashSet<>();
   final Set<StreamSocket> connections = new LinkedHashSet<>();
   private @Nullable IntConsumer lostReply;
@@ -48,6 +50,31 @@ public final class ClientLink {
     delays.put(fault, nanos);
   }
 
+  /** Delays only the connection that gets the next reply. */
+  public void delayOne(int fault, long nanos) {
+    singleDelays.put(fault, nanos);
+  }
+
+  public boolean hasSlowed(int fault) {
+    return slowLanes.containsKey(fault);
+  }
+
+  public int connectionCount() {
+    return connections.size();
+  }
+
+  /** The time that a packet of this size on this lane to the client takes in addition. */
+  long delayNanos(Lane lane, int bytes) {
+    long nanos = delayNanos();
+    for (Map.Entry<Integer, Long> each : singleDelays.entrySet()) {
+      if (bytes > 0) {
+        slowLanes.putIfAbsent(each.getKey(), lane);
+      }
+      nanos += lane.equals(slowLanes.get(each.getKey())) ? each.getValue() : 0;
+    }
+    return nanos;
+  }
+
   /** The time that each packet to the client takes in addition. */
   public long delayNanos() {
     return delays.values().stream().mapToLong(Long::longValue).sum();
@@ -73,6 +100,8 @@ public final class ClientLink {
   /** Ends a cut or a delay, and returns the number of messages that were held back. */
   public long end(int fault, RandomGenerator chances) {
     delays.remove(fault);
+    singleDelays.remove(fault);
+    slowLanes.remove(fault);
     if (!cuts.remove(fault)) {
       return 0;
     }

@@ -63,7 +63,7 @@ final class Lane {
       arrival.run();
       return;
     }
-    long late = client != null && toClient ? client.delayNanos() : 0;
+    long late = client != null && toClient ? client.delayNanos(this, bytes) : 0;
     packets.add(new Packet(wire.enter(bytes, true) + late, bytes, closing, arrival));
     if (packets.size() == 1 && !advancing) {
       wire.network.driver.at(packets.element().due, this::advance);

@@ -1,0 +1,5 @@
+/** A service that coordinates through ZooKeeper. */
+@NullMarked
+package app;
+
+import org.jspecify.annotations.NullMarked;
