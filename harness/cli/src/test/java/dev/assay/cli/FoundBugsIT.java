@@ -44,7 +44,8 @@ final class FoundBugsIT {
         new Bug("ovsdb-interrupted-join", "survives", "server does not belong to cluster"),
         new Bug("ovsdb-late-snapshot-reply", "survives", "failed in raft_send_append_request"),
         new Bug("ovsdb-early-compaction", "survives", "compacting kv database by user request"),
-        new Bug("curator-recreated-parent", "discovery", "delete candidate container: /run-g0"));
+        new Bug("curator-recreated-parent", "discovery", "delete candidate container: /run-g0"),
+        new Bug("spring-leaked-hold", "lock-granted", "error.:.expired"));
   }
 
   @BeforeAll

@@ -36,7 +36,7 @@ final class AssaySearchTest {
     install(launcher, "printf '%s\\n' \"$@\" >\"$0.arguments\"");
     assertThat(ran("searches", Files.createDirectories(home.resolve(named))).passed()).isOne();
     assertThat(String.join("|", Files.readAllLines(home.resolve(launcher + ".arguments"))))
-        .isEqualTo("explore|--file|my server.yaml|--out|target/assay|--time-budget|90s|--seed|7");
+        .isEqualTo("explore|--out|target/assay|--file|my server.yaml|--time-budget|90s|--seed|7");
   }
 
   @ParameterizedTest

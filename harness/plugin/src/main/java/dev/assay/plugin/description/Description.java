@@ -175,7 +175,10 @@ public final class Description {
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
     boolean startable = ofCommands || hasCommandOrSystem() || image.isPresent();
     top.require(startable, "command, system or image is missing");
-    set = templates(top.get("set"), "[\\w.-]+", "a setting's name", global);
+    set =
+        system
+            .map(_ -> templates(top.get("set"), "[\\w.-]+", "a setting's name", global))
+            .orElse(Map.of());
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
