@@ -1,4 +1,5 @@
 package dev.assay.cli;
+import dev.assay.core.spi.Workload;
 
 import dev.assay.history.fault.FaultKind;
 import dev.assay.workloads.BuiltInWorkload;
@@ -83,11 +84,15 @@ record MatrixFeature(
   private static List<MatrixFeature> workloads() {
     return Workloads.builtIn().stream()
         .filter(it -> it.calls() != BuiltInWorkload.Calls.NONE)
-        .map(BuiltInWorkload::name)
-        .filter(it -> !Workloads.special().contains(it))
-        .sorted()
-        .map(it -> inSlot(WORKLOAD, it).with("--workload " + it).proven("workload " + it))
+        .filter(it -> !Workloads.special().contains(it.name()))
+        .map(MatrixFeature::workload)
         .toList();
+  }
+
+  private static MatrixFeature workload(BuiltInWorkload workload) {
+    String name = workload.name();
+    MatrixFeature row = inSlot(WORKLOAD, name).with("--workload " + name).proven("workload " + name);
+    return Workload.Ability.CRASH_STATES.suits(workload) ? row : row.not(CRASH_STATES);
   }
 
   private static MatrixFeature size(String name, int nodes) {
