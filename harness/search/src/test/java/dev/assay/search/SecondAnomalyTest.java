@@ -108,4 +108,18 @@ class SecondAnomalyTest {
     assertThat(titles(trial(STALE), trial(STALE).violating(STALE, "", older))).hasSize(1);
     assertThat(titles(trial(EARLY, RACING, GAP), trial(EARLY))).containsExactly(STALE, EARLY);
   }
+
+  @Test
+  void eachFailedAssertionOfOneTrialIsAFinding() {
+    String[] failed = {"assertions: a", "assertions: b", "assertions: c"};
+    assertThat(titles(withFurther(failed), withFurther(failed))).containsExactly(failed);
+  }
+
+  @Test
+  void theFailedAssertionsOfAnOlderJournalStayOneFinding() {
+    Outcome both = trial("assertions: a", "assertions: b");
+    var second = new Violations.Further("assertions: b", "", "B.", List.of(), null);
+    assertThat(titles(both.violating("assertions: a", "", both.allViolations().with(List.of(second)))))
+        .containsExactly("assertions: a, and assertions: b");
+  }
 }

@@ -185,12 +185,14 @@ public final class Findings implements Generator {
 
   /** What a trial adds to the findings, apart from its title and its further violations. */
   private Map<String, String> news(Outcome outcome, List<Finding> alike) {
-    if (outcome.allViolations().further() == null) {
+    List<Violations.Further> further = outcome.allViolations().further();
+    if (further == null) {
       return novel(outcome, alike);
     }
     if (outcome.hasSpecificAnomaly()) {
       Map<String, String> others = new HashMap<>(unnamed(outcome));
       others.remove(outcome.anomaly());
+      further.stream().filter(it -> it.separate() != null).forEach(it -> others.remove(it.anomaly()));
       return others;
     }
     Map<String, String> symptoms = new HashMap<>(novel(outcome, alike));

@@ -36,8 +36,16 @@ public record Violations(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Circumstances circumstances,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer titles,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Further> further) {
-  /** A violation that could be the trial's title, with what {@link Outcome} has for that one. */
-  public record Further(String anomaly, String cause, String reason, List<Long> suspects) {}
+  /**
+   * A violation that could be the trial's title, with what {@link Outcome} has for that one.
+   *
+   * @param separate null if an older version ran the trial, whose title names all failed assertions
+   */
+  public record Further(String anomaly, String cause, String reason, List<Long> suspects, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean separate) {
+    public Further(String anomaly, String cause, String reason, List<Long> suspects) {
+      this(anomaly, cause, reason, suspects, true);
+    }
+  }
 
   public Violations(
       String workload,
