@@ -252,7 +252,7 @@ class FailoverInARunTest {
     "mixed, 30, n1, 1000",
     "kill, 30, n2, 50"
   })
-  @Tag("runs")
+  @Tag("slow")
   void aStoreThatDependsOnOneNodeIsInvalidWhateverTheSeed(
       String faults, int seconds, String leader, long errorMillis) {
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -361,7 +361,7 @@ class FailoverInARunTest {
 
   @ParameterizedTest
   @CsvSource({"3000, 2", "25000, 1"})
-  @Tag("runs")
+  @Tag("slow")
   void noFaultStrikesAStoreWithoutDataBeforeItsNodesHaveCaughtUp(
       long catchUpMillis, int leastFaults) {
     for (boolean keepsData : List.of(true, false)) {

@@ -33,7 +33,7 @@ final class JobsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"semaphore", "rw-lock", "discovery", "cache"})
-  @Tag("runs")
+  @Tag("slow")
   void aCorrectServiceIsValidAndItsFinalPhaseIsShort(String workload) {
     for (long seed = 1; seed <= 5; seed++) {
       LeaseRun run = run(workload, Bug.NONE, 0, seed);

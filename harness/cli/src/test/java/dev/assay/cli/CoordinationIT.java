@@ -81,6 +81,7 @@ final class CoordinationIT {
   }
 
   @Test
+  @Tag("slow")
   void aWorkloadOfTreesNamesItsCounterpart() throws Exception {
     assertThat(type(64, "assay run my-lock/assay.yaml --workload membership"))
         .contains("it is called discovery");

@@ -139,6 +139,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void mistakesExitWith64() throws Exception {
     skeleton();
     assertThat(assay(64, "run --file my/assay.yaml --cluster process"))

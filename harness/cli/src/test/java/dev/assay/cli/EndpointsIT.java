@@ -76,7 +76,7 @@ class EndpointsIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aSecuritySettingThatCannotBeHonouredStopsTheStart() throws Exception {
     Files.writeString(folder.resolve("text"), "no certificate");
     try (ServerSocket node = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {

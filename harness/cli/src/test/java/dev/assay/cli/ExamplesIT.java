@@ -78,6 +78,7 @@ final class ExamplesIT {
   }
 
   @Test
+  @Tag("slow")
   void theTemplateKeepsItsWritesWhenAllNodesLosePower() throws Exception {
     needsNamespaces();
     Files.writeString(

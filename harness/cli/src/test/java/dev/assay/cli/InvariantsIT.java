@@ -62,6 +62,7 @@ final class InvariantsIT {
   }
 
   @Test
+  @Tag("slow")
   void aHookThatFailsIsQuotedAndEachFailedAssertionHasItsOwnTestCase() throws Exception {
     String failure =
         "{\"antithesis_assert\":{\"assert_type\":\"always\",\"message\":\"%s\",\"hit\":true,"

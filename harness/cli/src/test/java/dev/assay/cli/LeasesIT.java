@@ -109,6 +109,7 @@ final class LeasesIT {
   }
 
   @Test
+  @Tag("slow")
   void aClientSeesEachOfItsFaultsAndTheRunRepeats() throws Exception {
     describe("correct", 1_000);
     Files.writeString(folder.resolve("faults"), FAULTS);

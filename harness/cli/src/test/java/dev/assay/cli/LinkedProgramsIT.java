@@ -34,6 +34,7 @@ final class LinkedProgramsIT {
       """;
 
   @Test
+  @Tag("slow")
   void chainsOfLinksToProgramsAndFoldersLeadIntoOtherTemporaryFolders(
       @TempDir Path folder, @TempDir Path a, @TempDir Path b, @TempDir Path c, @TempDir Path d)
       throws Exception {

@@ -1,6 +1,6 @@
 package dev.assay.cli;
-import dev.assay.core.spi.Workload;
 
+import dev.assay.core.spi.Workload;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
@@ -91,7 +91,8 @@ record MatrixFeature(
 
   private static MatrixFeature workload(BuiltInWorkload workload) {
     String name = workload.name();
-    MatrixFeature row = inSlot(WORKLOAD, name).with("--workload " + name).proven("workload " + name);
+    MatrixFeature row =
+        inSlot(WORKLOAD, name).with("--workload " + name).proven("workload " + name);
     return Workload.Ability.CRASH_STATES.suits(workload) ? row : row.not(CRASH_STATES);
   }
 

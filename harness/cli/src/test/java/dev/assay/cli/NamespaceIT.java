@@ -126,6 +126,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void anUnshareThatCannotMapUsersIsReportedBeforeANodeStarts() throws Exception {
     String old =
         "#!/bin/sh\ncase $1 in --map-user*) exit 1; esac\nexec %s \"$@\"\n"

@@ -53,6 +53,7 @@ final class ReleasedProgramsIT {
   }
 
   @Test
+  @Tag("slow")
   void aRunOfTwoCommandsIsReplayed() throws Exception {
     Stored.copy("040295a0", folder);
     JsonNode before = JsonMapper.shared().readTree(folder.resolve("run/run.json"));

@@ -78,6 +78,7 @@ final class SituationsIT {
 
   @ParameterizedTest
   @CsvSource({"none, 0", "deposed-holder, 1"})
+  @Tag("slow")
   void aSuiteTestsTheRequiredSituationsOfItsFaults(String mistake, int exitCode) throws Exception {
     Result suite =
         service.suite(
@@ -148,6 +149,7 @@ final class SituationsIT {
   /** Without a quorum, the leader that is cut off and its successor both grant the lock. */
   @ParameterizedTest
   @CsvSource({"none, 0", "no-quorum, 1"})
+  @Tag("slow")
   void stretchesTestTheConsensusBeneathALease(String mistake, int exitCode, @TempDir Path folder)
       throws Exception {
     String stretch =

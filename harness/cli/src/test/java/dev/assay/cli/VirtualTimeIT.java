@@ -213,6 +213,7 @@ final class VirtualTimeIT {
 
   /** The heal of a disk error kills and starts the node at one instant. */
   @Test
+  @Tag("slow")
   void anExitPrecedesTheRestartInTheHistory() throws IOException, InterruptedException {
     describeStore("exec python3 store.py {{name}} {{data}}");
     Files.writeString(folder.resolve("faults"), "disk-error 500 500 roles=n1\n");

@@ -129,6 +129,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void anExitAfterAGapIsUnknownInEveryCheck() throws IOException, InterruptedException {
     describe("(sleep 1; cat /proc/vmstat || kill $$) &", "");
     assertThat(assay(2, RUN.replace("1s", "2s")).out())

@@ -119,7 +119,8 @@ class SecondAnomalyTest {
   void theFailedAssertionsOfAnOlderJournalStayOneFinding() {
     Outcome both = trial("assertions: a", "assertions: b");
     var second = new Violations.Further("assertions: b", "", "B.", List.of(), null);
-    assertThat(titles(both.violating("assertions: a", "", both.allViolations().with(List.of(second)))))
+    assertThat(
+            titles(both.violating("assertions: a", "", both.allViolations().with(List.of(second)))))
         .containsExactly("assertions: a, and assertions: b");
   }
 }

@@ -64,7 +64,7 @@ final class SharedNamesTest {
 
   @ParameterizedTest
   @MethodSource("shared")
-  @Tag("runs")
+  @Tag("slow")
   void bothOptionsAgreeOnEveryAnomalyInRunsAndInOtherHistories(String name) throws Exception {
     agree(name, name, GeneratedModel.of(name).orElseThrow().plants().keySet(), "h.edn");
     for (GeneratedWorkload run : GeneratedWorkload.of(name).stream().toList()) {

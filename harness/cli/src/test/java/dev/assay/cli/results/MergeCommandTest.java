@@ -49,7 +49,7 @@ class MergeCommandTest {
         "bugs hunt watch-missed quorum-short --base-seeds 1 --seed 25",
         "suite --cluster sim --workload set --faults kill --time-limit 5s --seeds 1 --seed 1"
       })
-  @Tag("runs")
+  @Tag("slow")
   void theMergedResultIsValidOnlyIfAllShardsArePresent(String command) {
     assertThat(assay(command + " --shard 2/2")).isZero();
     assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);

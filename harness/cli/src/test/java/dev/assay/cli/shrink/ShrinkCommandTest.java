@@ -34,7 +34,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void theShrunkRunFailsAgainWhenRepeatedWithItsPlan() throws IOException {
     assertThat(
             assay("simulate", "--seed", "1", "--workload", "set", "--bug", "reply-before-commit"))

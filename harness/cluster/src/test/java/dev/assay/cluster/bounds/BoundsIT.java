@@ -147,6 +147,7 @@ final class BoundsIT {
     "disk, 2 MiB of disk space",
     "empty-files, 2 MiB of disk space"
   })
+  @Tag("slow")
   void withoutCgroupsANodeOverABoundIsReportedAndThenKilled(String way, String bound)
       throws Exception {
     try (ProcessCluster _ = started(way, LOW, false)) {

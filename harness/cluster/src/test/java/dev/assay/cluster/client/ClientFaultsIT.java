@@ -424,6 +424,7 @@ final class ClientFaultsIT {
   }
 
   @Test
+  @Tag("slow")
   void anyTwoFaultsOfOneClientHealCompletely() throws Exception {
     Resident client = start(Dialing.GIVEN_ADDRESS);
     List<ActionKind> kinds = ClientFaults.KINDS.stream().sorted().toList();

@@ -160,7 +160,7 @@ final class ComputedStatesIT {
 
   /** Every second sequence starts on the state that the one before has left. */
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void randomCallsLeaveWhatARealKillAndThePowerLossFaultLeave() throws Exception {
     DiskImage start = DiskImage.EMPTY;
     List<DiskLoss> losses = List.copyOf(EnumSet.complementOf(EnumSet.of(DiskLoss.KILL)));

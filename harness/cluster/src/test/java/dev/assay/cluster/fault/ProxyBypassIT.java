@@ -119,7 +119,7 @@ final class ProxyBypassIT {
     "idle, unix, lasting",
     "idle, unix-datagram, autobound"
   })
-  @Tag("runs")
+  @Tag("slow")
   void aNodeThatTalksToItselfOrOnlyListensIsFine(String role, String protocol, String style)
       throws Exception {
     ProxyBypass bypass = detector();

@@ -84,6 +84,7 @@ final class DaemonizedServerIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aDaemonIsKilledRestartedPausedAndStopped(LeftServer.Way way) throws Exception {
     LeftServer server = new LeftServer(way);
     try (ProcessCluster cluster = started(server)) {

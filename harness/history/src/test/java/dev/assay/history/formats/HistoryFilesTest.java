@@ -161,7 +161,7 @@ class HistoryFilesTest {
           {"process":0,"type":"invoke","f":"read"} | {"value":[
           0 :invoke :read nil | 0 :ok :read [
           """)
-  @Tag("runs")
+  @Tag("slow")
   void readingStopsAtTheLimitOfAnEntry(String first, String second) {
     InputStream huge = repeated(first + "\n" + second, " ".repeat(1 << 20), 4_000);
     assertThatThrownBy(() -> HistoryFiles.read(huge, HistoryFormat.AUTO))
@@ -170,7 +170,7 @@ class HistoryFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{:type :ok :f :read}", "{\"type\":\"ok\",\"f\":\"read\"}"})
-  @Tag("runs")
+  @Tag("slow")
   void aLineOfManyEntriesMayExceedTheLimit(String entry) throws IOException {
     InputStream line = repeated("", entry + " ".repeat(1 << 20), 66);
     assertThat(History.read(HistoryFiles.open(line, HistoryFormat.AUTO)).entries()).hasSize(66);

@@ -236,6 +236,7 @@ class RoundTripTest {
    * a process that begins something after it has said {@code :info}.
    */
   @Test
+  @Tag("slow")
   void jepsenCanPairTheWrittenEntries() throws IOException {
     List<Entry> entries = history(20_000);
     String text =

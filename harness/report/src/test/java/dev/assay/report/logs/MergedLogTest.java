@@ -125,7 +125,7 @@ final class MergedLogTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0, 20", "30, 15, 45", "59, 40, 59"})
-  @Tag("runs")
+  @Tag("slow")
   void logsBeyondTheLimitKeepTheLinesAroundTheFocus(long focus, long earliest, long latest)
       throws IOException {
     StringBuilder text = new StringBuilder();

@@ -192,7 +192,9 @@ public final class Findings implements Generator {
     if (outcome.hasSpecificAnomaly()) {
       Map<String, String> others = new HashMap<>(unnamed(outcome));
       others.remove(outcome.anomaly());
-      further.stream().filter(it -> it.separate() != null).forEach(it -> others.remove(it.anomaly()));
+      further.stream()
+          .filter(it -> it.separate() != null)
+          .forEach(it -> others.remove(it.anomaly()));
       return others;
     }
     Map<String, String> symptoms = new HashMap<>(novel(outcome, alike));

@@ -41,7 +41,12 @@ public record Violations(
    *
    * @param separate null if an older version ran the trial, whose title names all failed assertions
    */
-  public record Further(String anomaly, String cause, String reason, List<Long> suspects, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean separate) {
+  public record Further(
+      String anomaly,
+      String cause,
+      String reason,
+      List<Long> suspects,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean separate) {
     public Further(String anomaly, String cause, String reason, List<Long> suspects) {
       this(anomaly, cause, reason, suspects, true);
     }

@@ -381,7 +381,7 @@ final class RelocationIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aMoveCanBeAbortedUntilItHasFlipped() throws Exception {
     try (Client holder = Client.of(ring.router())) {
       for (String key : KEYS) {

@@ -73,7 +73,7 @@ final class RightsIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void randomOperationsHaveTheSameResultsAndEventsAsOnOneEnsemble() throws Exception {
     System.out.println("RightsIT: -Dassay.seed=" + seed);
     List<String> settings =

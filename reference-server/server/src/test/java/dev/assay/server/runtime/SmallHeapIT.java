@@ -160,7 +160,7 @@ class SmallHeapIT {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void aFullTreeRefusesGrowthAndServesReadsAndDeletes() throws Exception {
     int created = 0;
     Throwable refusal = null;

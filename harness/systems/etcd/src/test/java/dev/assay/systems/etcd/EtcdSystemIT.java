@@ -248,6 +248,7 @@ final class EtcdSystemIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void aTreeIsKeptInKeys(Transport transport) {
     use(transport, 2_000);
     Coordination session = open("n2");
