@@ -29,10 +29,11 @@ final class SharedProgram {
   }
 
   /** On virtual time, a thread must not wait while it holds a monitor. */
+  @SuppressWarnings("ReferenceEquality")
   ProgramClient open(Launch launch) throws IOException, InterruptedException {
     CompletableFuture<ClientProcess> own = new CompletableFuture<>();
     CompletableFuture<ClientProcess> used = usable(own);
-    if (used.equals(own)) {
+    if (used == own) {
       try {
         own.complete(launch.start());
       } finally {
