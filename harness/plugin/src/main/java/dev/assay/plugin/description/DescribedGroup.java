@@ -78,7 +78,7 @@ final class DescribedGroup {
             .optional(value -> value.integer(1, 9))
             .or(() -> description.flatMap(own -> own.defaults().nodes()))
             .orElse(USUAL_NODES);
-    settings = Description.templates(entry.get("set"), "[\\w.-]+", "a setting's name", global);
+    settings = Description.settings(entry, global);
   }
 
   /** Groups do not nest, which also rules out cycles. */

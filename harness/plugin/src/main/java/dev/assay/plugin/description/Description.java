@@ -175,10 +175,7 @@ public final class Description {
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
     boolean startable = ofCommands || hasCommandOrSystem() || image.isPresent();
     top.require(startable, "command, system or image is missing");
-    set =
-        system
-            .map(_ -> templates(top.get("set"), "[\\w.-]+", "a setting's name", global))
-            .orElse(Map.of());
+    set = system.isPresent() ? settings(top, global) : Map.of();
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
     programs = top.get("programs").list(value -> value.text("[\\w.+-]+", "a program's name"));
@@ -203,6 +200,11 @@ public final class Description {
     nonVoters = top.get("non-voters").list(it -> it.text("n[1-9]", "a node's name, such as n4"));
     secrets = new DescribedSecrets(top, this);
     workloads = workloads(top.get("defaults").get("workloads"));
+  }
+
+  /** The values that the key {@code set} gives to a group's or a built-in system's settings. */
+  static Map<String, Template> settings(YamlValue owner, Map<String, String> global) {
+    return templates(owner.get("set"), "[\\w.-]+", "a setting's name", global);
   }
 
   private static YamlValue workloads(YamlValue names) {
