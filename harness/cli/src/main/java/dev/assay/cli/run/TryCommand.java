@@ -129,7 +129,7 @@ public final class TryCommand extends Subcommand {
       throws IOException {
     printHooks(checked.files().folder());
     List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
-    if (ofServer || !leaders.isEmpty()) {
+    if (ofServer) {
       print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
     }
     List<Entry> history = History.read(checked.files().history()).entries();
