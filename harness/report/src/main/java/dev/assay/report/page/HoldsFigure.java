@@ -42,13 +42,13 @@ record HoldsFigure(PageModel model, HoldView view) {
     return (leased ? "A lease lasts " + Wording.lasting(claims.nanos()) + ". " : "")
         + switch (view.source()) {
           case LIBRARY ->
-              "A confirmation is a successful work or publish operation. Assay sees neither the"
+              "A confirmation is a successful alive operation. Assay sees neither the"
                   + " client's own renewals nor when a lease expires on the server.";
           case BUILT_IN ->
               "A confirmation is a request of the holder that the server accepted. Heartbeats, and"
                   + " the expiry of a session on the server, are not recorded.";
           case RENEWING ->
-              "Each successful work operation renews the lease. Its expiry on the server is not"
+              "Each successful alive operation renews the lease. Its expiry on the server is not"
                   + " recorded.";
           case NODES ->
               "A leader's repeated reports are recorded only while it has a rival. Assay sees no"
