@@ -27,6 +27,7 @@ nav:
       - guides/raft-library.md
       - guides/java.md
       - guides/your-lock.md
+      - guides/deployment.md
       - guides/search.md
       - guides/report.md
       - guides/finding.md

@@ -39,6 +39,12 @@
       <artifactId>snappy-java</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The server's TLS needs these classes, but not their native library. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
@@ -73,7 +79,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>snappy-java,metrics-core,slf4j-simple</excludeArtifactIds>
+              <excludeArtifactIds>snappy-java,metrics-core,slf4j-simple,netty-transport-classes-epoll</excludeArtifactIds>
               <outputDirectory>${project.basedir}/../../../target/dist/systems/zookeeper</outputDirectory>
             </configuration>
           </execution>

@@ -150,7 +150,11 @@ public final class ClusterNemesis implements Nemesis {
     Active begun = new Active(fault, done);
     active.put(fault.id(), begun);
     if (begun.kind.rolls()) {
-      begun.rolling = new Rolling(view, begun.action, evidence -> rolled(begun, evidence));
+      FaultAction action =
+          begun.kind == FaultKind.ROLLBACK
+              ? begun.action.with(Parameters.BACK, true)
+              : begun.action;
+      begun.rolling = new Rolling(view, action, evidence -> rolled(begun, evidence));
       begun.rolling.next();
     } else {
       admit(begun);

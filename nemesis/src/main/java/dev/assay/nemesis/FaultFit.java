@@ -81,7 +81,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     if (paced && !limitGiven) {
       limit = Math.max(limit, ample);
     }
-    long room = limit - RandomPlan.reservedMillis(spec.faults());
+    long room = limit - RandomPlan.reservedMillis(spec, policy);
     if (paced && room >= Math.max(1, named) * RandomPlan.leastTurnMillis(policy)) {
       int turns = Math.clamp(room / meanTurn(policy), 1, spec.faults().size());
       List<String> kinds = Shortlist.of(words, spec.faults(), turns, spec.seed());
@@ -194,7 +194,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   /** A time limit with room for each named kind, and for at least a few faults. */
   private static long ample(FaultPolicy policy, RunSpec spec, int named) {
     return wholeSeconds(Math.max(LEAST_TURNS, named) * meanTurn(policy))
-        + RandomPlan.reservedMillis(spec.faults());
+        + RandomPlan.reservedMillis(spec, policy);
   }
 
   private static long meanTurn(FaultPolicy policy) {

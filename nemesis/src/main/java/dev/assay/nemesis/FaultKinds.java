@@ -289,6 +289,9 @@ public final class FaultKinds {
         throw new RefusedName(word, String.valueOf(refusal.getMessage()));
       }
     }
+    Arguments.refuse(
+        kinds.contains(FaultKind.ROLLBACK.word()) && !kinds.contains(FaultKind.UPGRADE.word()),
+        "the fault rollback follows an upgrade: use --faults upgrade,rollback");
     return List.copyOf(kinds);
   }
 
@@ -309,6 +312,9 @@ public final class FaultKinds {
    */
   public static List<String> searched(List<String> words, int nodes, Means means) {
     Set<String> kinds = new TreeSet<>(expand(words, nodes, means));
+    Arguments.refuse(
+        kinds.contains(FaultKind.ROLLBACK.word()),
+        "a search has no rollbacks: use assay run or suite");
     if (words.contains("all")) {
       kinds.addAll(possible(FaultKind.LATE_REQUEST.word(), nodes, means));
       kinds.addAll(possible(DefaultFaults.CLIENTS, nodes, means));

@@ -7,7 +7,9 @@ import dev.assay.core.plan.Moment;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Step;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.NodeGroups;
@@ -26,7 +28,6 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -190,25 +191,25 @@ public final class RandomPlan {
       boolean inTurns,
       FaultPolicy policy) {
     List<String> nodes = groups.main();
-    if (timeLimit.isNegative() || timeLimit.isZero() || nodes.isEmpty()) {
-      throw new IllegalArgumentException(
-          "a fault plan needs a positive time limit (got %d ms) and at least one node (got %s)"
-              .formatted(timeLimit.toMillis(), nodes));
-    }
-    List<Kind> known = new ArrayList<>(kinds.stream().map(Kind::named).distinct().toList());
-    known.sort(Comparator.comparing(Kind::definition).thenComparing(kind -> kind.name().group()));
+    Arguments.refuse(
+        !timeLimit.isPositive() || nodes.isEmpty(),
+        "a fault plan needs a positive time limit (got %d ms) and at least one node (got %s)"
+            .formatted(timeLimit.toMillis(), nodes));
+    List<Kind> known = sorted(kinds);
     boolean core = known.removeIf(kind -> kind.definition() == FaultKind.CORE);
-    known.removeIf(kind -> kind.definition() == FaultKind.ACTION);
     boolean ring = known.removeIf(kind -> kind.definition() == FaultKind.RING_CHANGE);
+    known.removeIf(kind -> kind.definition() == FaultKind.ACTION || kind.has(Trait.ONCE));
+    var upgrade = new UpgradePlan(kinds, groups, policy, seed.fork("roll"));
     double limit = timeLimit.toNanos();
     double coreNanos = core ? Math.min(CORE_SPAN, limit / 2) : 0;
     List<PlannedFault> plan = new ArrayList<>();
     if (!known.isEmpty()) {
-      double others = limit - coreNanos;
+      double others = limit - coreNanos - upgrade.reservedNanos();
       plan.addAll(
           new RandomPlan(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
     }
     plan.replaceAll(fault -> inTurns && !policy.paced() ? withoutIdleOutage(fault) : fault);
+    plan = upgrade.beside(plan, (long) (limit - coreNanos));
     if (ring) {
       plan = RingPlan.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
     }
@@ -220,6 +221,12 @@ public final class RandomPlan {
       plan.add(lastCore(plan.size(), nodes, limit, coreNanos, seed.fork("core")));
     }
     return List.copyOf(plan);
+  }
+
+  private static List<Kind> sorted(List<String> kinds) {
+    List<Kind> known = new ArrayList<>(kinds.stream().map(Kind::named).distinct().toList());
+    known.sort(Comparator.comparing(Kind::definition).thenComparing(kind -> kind.name().group()));
+    return known;
   }
 
   private static PlannedFault lastCore(
@@ -353,7 +360,7 @@ public final class RandomPlan {
     double from = 0;
     for (Kind kind = first.poll();
         kind != null;
-        kind = first.isEmpty() ? nextKind(kind).orElse(null) : first.poll()) {
+        kind = first.isEmpty() ? nextKind(kind) : first.poll()) {
       double spare = end - from - (first.size() + 1) * leastTurnMillis(policy) * 1e6;
       if (spare < 0) {
         return;
@@ -375,9 +382,13 @@ public final class RandomPlan {
     return policy.duration().leastMillis() + policy.interval().leastMillis();
   }
 
-  /** The most time that is reserved for {@code core} and for the calm period at the end. */
-  static long reservedMillis(List<String> kinds) {
-    return (long) ((SECOND + (kinds.contains(FaultKind.CORE.word()) ? CORE_SPAN : 0)) / 1e6);
+  /** The most time that is reserved for {@code core}, an upgrade and the calm at the end. */
+  static long reservedMillis(RunSpec spec, FaultPolicy policy) {
+    List<String> kinds = spec.faults();
+    long rolls = kinds.stream().filter(kind -> Kind.named(kind).has(Trait.ONCE)).count();
+    long upgrade = rolls * spec.nodes() * UpgradePlan.turnNanos(policy);
+    return (long)
+        ((SECOND + upgrade + (kinds.contains(FaultKind.CORE.word()) ? CORE_SPAN : 0)) / 1e6);
   }
 
   private void drawFirstRound() {
@@ -443,11 +454,7 @@ public final class RandomPlan {
     Draft before = Collections.max(drafts, Comparator.comparingDouble(Draft::end));
     double from = Math.max(firstRound, before.end());
     while (true) {
-      Optional<Kind> next = nextKind(before.kind());
-      if (next.isEmpty()) {
-        return;
-      }
-      Kind kind = next.get();
+      Kind kind = nextKind(before.kind());
       boolean mayOverlap = kind.track() != before.kind().track();
       double back = mayOverlap ? uniform(0, 0.3) * before.duration() : 0;
       double at = from - back + uniform(LEAST_DISTANCE, MOST_DISTANCE) * scale;
@@ -479,14 +486,10 @@ public final class RandomPlan {
         : null;
   }
 
-  /** Prefers a different kind. An upgrade is never repeated: there is no third version. */
-  private Optional<Kind> nextKind(Kind before) {
-    List<Kind> again = kinds.stream().filter(kind -> !kind.has(Trait.ONCE)).toList();
-    List<Kind> others = again.stream().filter(kind -> !kind.equals(before)).toList();
-    List<Kind> choices = others.isEmpty() ? again : others;
-    return choices.isEmpty()
-        ? Optional.empty()
-        : Optional.of(choices.get(random.nextInt(choices.size())));
+  private Kind nextKind(Kind before) {
+    List<Kind> others = kinds.stream().filter(kind -> !kind.equals(before)).toList();
+    List<Kind> choices = others.isEmpty() ? kinds : others;
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private double trackFreeAt(Track track) {

@@ -89,6 +89,9 @@ class FaultFitTest {
       for (PlannedFault fault : plan(spec)) {
         if (!fault.kind().equals("core")) {
           assertThat(fault.atNanos() - end).as("seed %d", seed).isEqualTo(500 * MILLI);
+        }
+        // A step of an upgrade is over as soon as its node is back.
+        if (!List.of("core", "upgrade").contains(fault.kind())) {
           assertThat(fault.durationNanos()).isBetween(2_000 * MILLI, 8_000 * MILLI);
         }
         end = fault.atNanos() + fault.durationNanos();

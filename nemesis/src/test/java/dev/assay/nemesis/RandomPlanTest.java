@@ -158,7 +158,11 @@ class RandomPlanTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       for (List<String> words : List.of(List.of("upgrade"), List.of("upgrade", "kill"))) {
         List<PlannedFault> plan = draw(words, Duration.ofMinutes(2), seed);
-        assertThat(plan).as("seed %d", seed).filteredOn("kind", "upgrade").hasSize(1);
+        assertThat(plan)
+            .as("seed %d", seed)
+            .filteredOn("kind", "upgrade")
+            .extracting(step -> step.texts(Parameters.ORDER).getFirst())
+            .containsExactlyInAnyOrder("n1", "n2", "n3");
       }
     }
   }

@@ -98,7 +98,7 @@ class EndpointOptionsTest {
           """
           --endpoints a:1 --client x --fault-set kubectl --faults kill | a graceful stop
           --endpoints a:1 --fault-timeout 1m | needs --fault-command
-          --connect tls=true                | needs --endpoints
+          --connect tls=true                | use --set secure=true
           --endpoints a:1 --connect tls=no  | tls accepts only true
           --endpoints a:1 --connect password=x | give password-file=FILE
           --endpoints a:1 --connect cacert=x | cacert

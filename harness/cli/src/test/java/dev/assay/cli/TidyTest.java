@@ -42,6 +42,7 @@ final class TidyTest {
           "dev.assay.core.machine.RealMachine", "the timeouts of clients, hooks, probes and faults",
           "dev.assay.virtual.time.Fibers", "how long a fiber may keep the driver waiting",
           "dev.assay.server.runtime.SystemClock", "the clock of a server's node",
+          "dev.assay.cluster.image.ImageCache", "when a cached image was last used",
           "raft.SteadyClock", "the timeouts of the server in the Java template",
           "dev.assay.engine.Stopwatch", "what runs and commands say of their own duration");
 
@@ -52,6 +53,8 @@ final class TidyTest {
           "the pause between two attempts, or two looks at a state",
           "dev.assay.virtual.kernel.Watchdog",
           "the interval between two samples of hosted processes",
+          "dev.assay.virtual.linux.Tracer",
+          "the interval between two looks at threads that an execve ends",
           "dev.assay.virtual.time.Fibers",
           "the limit of the wait for a fiber",
           "dev.assay.cluster.proxy.Pump",

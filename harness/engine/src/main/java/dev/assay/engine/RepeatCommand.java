@@ -3,6 +3,7 @@ package dev.assay.engine;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StartDate;
 import java.util.List;
 
 /** Writes the command line that repeats a run. */
@@ -51,7 +52,8 @@ public final class RepeatCommand {
       return unusual && !described && own.client().isEmpty();
     }
     if (option == RunOption.CLUSTER) {
-      return unusual && started && own.hosts().isEmpty();
+      return spec.cluster().equals(StartDate.CLUSTER)
+          || (unusual && started && own.hosts().isEmpty());
     }
     if (option == RunOption.NODES) {
       return started && (unusual || described || !own.hosts().isEmpty());

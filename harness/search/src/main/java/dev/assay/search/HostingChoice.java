@@ -10,7 +10,6 @@ import dev.assay.search.trial.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Whether a search without {@code --cluster} moves to virtual time.
@@ -30,10 +29,6 @@ public record HostingChoice(Hostings hostings, String why) {
   public static HostingChoice of(
       Target real, Move move, Duration budget, Path out, RunListener listener)
       throws IOException, InterruptedException {
-    String cluster = real.place().cluster();
-    if (!List.of(Backends.PROCESS.name(), Backends.NAMESPACE.name()).contains(cluster)) {
-      return stay(real, "virtual time hosts only local processes");
-    }
     if (budget.compareTo(LEAST_BUDGET) < 0) {
       return stay(real, "a search of less than a minute has no time to try virtual time");
     }

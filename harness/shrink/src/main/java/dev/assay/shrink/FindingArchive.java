@@ -10,6 +10,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.plugin.description.DescribedValues;
 import dev.assay.shrink.ProgramList.Place;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -234,9 +236,24 @@ final class FindingArchive {
     RunSpec spec =
         own.spec()
             .withSettings(settings)
-            .withOwn(own.spec().own().withFile(fileName()).withPlugin(plugin));
+            .withOwn(withoutFolders(own.spec().own()).withFile(fileName()).withPlugin(plugin));
     return new RunDescription(
         spec, own.faultWords(), own.started(), versions, own.plan(), own.unavailable(), hosted);
+  }
+
+  /** A Compose file and credentials may hold secrets, so a replay finds them in its own folder. */
+  private RunSpec.Own withoutFolders(RunSpec.Own own) {
+    Path base = own.compose().isEmpty() ? here : Path.of(own.compose()).resolveSibling("");
+    UnaryOperator<String> relative =
+        text -> {
+          Path file = Path.of(text);
+          return Objects.toString(
+              file.startsWith(base) ? base.relativize(file) : file.getFileName(), "");
+        };
+    Map<String, String> connect = new TreeMap<>(own.connect());
+    connect.replaceAll(
+        (key, value) -> ClientSecurity.FILES.contains(key) ? relative.apply(value) : value);
+    return own.withDeployment(relative.apply(own.compose()), connect);
   }
 
   private void zip(Path folder) throws IOException {

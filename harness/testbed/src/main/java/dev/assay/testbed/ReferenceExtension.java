@@ -5,6 +5,7 @@ import static dev.assay.engine.UsageException.refuse;
 import dev.assay.checker.KnownNames;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
@@ -68,7 +69,8 @@ public final class ReferenceExtension implements SystemExtension {
   }
 
   static void requireKnown(Map<String, String> settings) {
-    Set<String> ofClusters = Set.of("firstPort", "heap", "image", RingRuns.ENSEMBLES);
+    Set<String> ofClusters =
+        Set.of("firstPort", "heap", "image", SecureSetting.KEY, RingRuns.ENSEMBLES);
     Set<String> keys = new TreeSet<>(ServerConfig.keys());
     Set<String> bugs =
         Stream.of(SeededBug.values()).map(SeededBug::word).collect(Collectors.toSet());

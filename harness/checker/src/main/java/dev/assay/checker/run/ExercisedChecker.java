@@ -55,6 +55,7 @@ public final class ExercisedChecker implements Checker {
     List<RecordedFault> recorded = RecordedFault.all(history);
     Map<String, String> leftOut = LeftOutFaults.of(recorded, RecordedFault.faults(history));
     gaps.addAll(faultGaps(history, recorded, leftOut, notes));
+    gaps.addAll(UnfinishedRolls.in(history));
     Rivals.gap(history).ifPresent(gaps::add);
     Optional<Entry> missed = missedTraffic(history, faults);
     boolean complete = gaps.isEmpty() && missed.isEmpty();

@@ -61,6 +61,7 @@ public final class SituationTable {
           FaultKind.LATE_REQUEST,
           FaultKind.MEMBERSHIP,
           FaultKind.RING_CHANGE,
+          FaultKind.ROLLBACK,
           FaultKind.ROLLING_RESTART,
           FaultKind.UPGRADE);
 

@@ -19,6 +19,7 @@ import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.define.ServerSurvey;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.output.ExitCode;
 import dev.assay.output.ExploreProgress;
@@ -97,19 +98,16 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    var _ = dataLimit();
-    int _ = target.parallel(parallel, 1);
-    int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
-    UsageException.refuse(
-        target.times().paced() || target.times().steady(),
-        "the search chooses the timing of faults: omit --steady-partitions, --fault-duration and"
-            + " --fault-interval");
-    Shard.requireSeed(shard, seed);
+    refuseWrongOptions();
     Journal.Head earlier = resume == null ? null : Journal.Head.in(resume);
     long from =
         givenOrRandom(seed == null && earlier != null ? Long.valueOf(earlier.seed()) : seed);
+    target.preferVirtualTimeForCompose();
     target.hostClaimedFaults(system, faults);
     RunSpec place = request(target.cluster).place().withSeed(from);
+    if (workloads.isEmpty()) {
+      ServerSurvey.make(place, line -> notice(line));
+    }
     Waivers waivers =
         waiverFile == null
             ? Waivers.NONE
@@ -131,6 +129,17 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? ResultFiles.folder(part(asked).folder(), "explore", new Stopwatch().began(), from)
             : resume;
     return listed(asked, choice, folder, begun, waivers);
+  }
+
+  private void refuseWrongOptions() {
+    var _ = dataLimit();
+    int _ = target.parallel(parallel, 1);
+    int _ = UsageException.within("--max-findings", mostFindings, 1, MOST_FINDINGS);
+    UsageException.refuse(
+        target.times().paced() || target.times().steady(),
+        "the search chooses the timing of faults: omit --steady-partitions, --fault-duration and"
+            + " --fault-interval");
+    Shard.requireSeed(shard, seed);
   }
 
   /** The index shows the search as running for as long as its folder has a record. */

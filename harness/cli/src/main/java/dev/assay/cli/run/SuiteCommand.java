@@ -20,6 +20,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.define.ServerSurvey;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultFit;
@@ -161,7 +162,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   }
 
   /** Throws {@link UsageException} for an unknown name. */
-  private SuiteRequest request(long seed) throws IOException {
+  private SuiteRequest request(long seed) throws IOException, InterruptedException {
     Profile known = Profile.of(profile);
     int asked = seeds == null ? sizing().seeds(known) : seeds;
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
@@ -171,6 +172,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     List<String> words = faults.stream().flatMap(it -> Stream.of(it.split("\\+", -1))).toList();
     target.hostClaimedFaults(main, words.isEmpty() ? List.of("all") : words);
     RunSpec first = target.request(main).place();
+    if (workloads.isEmpty()) {
+      ServerSurvey.make(first, line -> notice(line));
+    }
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
     for (String system : systems.stream().distinct().skip(1).toList()) {
       tested.add(SuiteRequest.Tested.of(target.request(system).place()));

@@ -182,4 +182,9 @@ final class TargetOptions {
     UsageException.refuse(value != null && value.toString().isBlank(), option + " is empty");
     return value == null ? "" : value.toString();
   }
+
+  /** A search cannot aim its faults at the containers that Compose starts. */
+  void preferVirtualTimeForCompose() {
+    cluster = cluster == null && compose != null ? StartDate.CLUSTER : cluster;
+  }
 }

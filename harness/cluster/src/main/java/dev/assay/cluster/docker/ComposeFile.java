@@ -5,6 +5,7 @@ import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
@@ -123,12 +124,17 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
     return project.path("services").path(name);
   }
 
+  /** Throws {@link IllegalArgumentException} for what virtual time cannot honour. */
+  public Abilities.Deployment deployment() throws IOException {
+    return ComposeServices.of(this);
+  }
+
   /** The number of containers that are nodes. */
   public int nodes() {
     return nodeServices().stream().map(this::service).mapToInt(ComposeFile::replicas).sum();
   }
 
-  private static int replicas(JsonNode service) {
+  static int replicas(JsonNode service) {
     return service.path("deploy").path("replicas").asInt(service.path("scale").asInt(1));
   }
 
@@ -136,7 +142,7 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
    * The port for clients: the system's fixed one, or else the one in the label {@code assay.port},
    * the system's usual one unless the nodes list only others, or the first that they list.
    */
-  int clientPort(String system, OptionalInt fixed) {
+  public int clientPort(String system, OptionalInt fixed) {
     if (fixed.isPresent()) {
       return fixed.getAsInt();
     }

@@ -3,6 +3,7 @@ package dev.assay.cluster.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.command.SyncDockerCmd;
+import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Network;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
@@ -11,11 +12,13 @@ import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.ActionKind;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,6 +114,21 @@ public final class ContainerEngine implements AutoCloseable {
   /** Executes a command and discards the response. */
   void run(Function<DockerClient, SyncDockerCmd<?>> command) throws IOException {
     var _ = ask(docker -> command.apply(docker).exec());
+  }
+
+  public String imageId(String name) throws IOException {
+    try {
+      return Objects.requireNonNull(ask(docker -> docker.inspectImageCmd(name).exec()).getId());
+    } catch (IOException e) {
+      throw e.getCause() instanceof NotFoundException
+          ? new IOException("the container engine does not have it: pull or build it first")
+          : e;
+    }
+  }
+
+  /** What {@code docker save} writes. */
+  public InputStream save(String image) throws IOException {
+    return ask(docker -> docker.saveImageCmd(image).exec());
   }
 
   InspectContainerResponse inspect(String container) throws IOException {

@@ -28,6 +28,8 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -179,19 +182,22 @@ record ContainerLayout(
   }
 
   /**
-   * The run's own network: its id, and the first three octets of its addresses. They come from
-   * 198.18.0.0/15, which is reserved for tests (RFC 2544) and is not routed.
+   * The run's own network: its id, and the first three octets of its addresses. They are private
+   * ones, without which some servers do not start.
    */
   record RunNetwork(String network, String prefix) {
-    private static final int SUBNETS = 512;
+    /**
+     * A VPN may route a whole private range. The last one is for carriers, and counts as private.
+     */
+    private static final List<String> RANGES = List.of("10.198", "172.28", "192.168", "100.98");
+
+    private static final int SUBNETS = 128;
     private static final int FIRST_NODE = 10;
 
-    /** Uses the first subnet that no other network has, searching from a pid-based offset. */
+    /** Uses the first subnet that no route or network has, searching from a pid-based offset. */
     static RunNetwork create(ContainerEngine engine, String name, Map<String, String> labels)
         throws IOException {
-      int start = (int) (ProcessHandle.current().pid() % SUBNETS);
-      for (int i = 0; i < SUBNETS; i++) {
-        String prefix = prefix((start + i) % SUBNETS);
+      for (String prefix : unrouted(routes(), ProcessHandle.current().pid())) {
         try {
           return new RunNetwork(create(engine, name, labels, prefix), prefix);
         } catch (IOException e) {
@@ -201,6 +207,31 @@ record ContainerLayout(
         }
       }
       throw new IOException("cannot create a Docker network: all address ranges are in use");
+    }
+
+    private static List<String> routes() throws IOException {
+      Path table = Path.of("/proc/net/route");
+      return Files.exists(table) ? Files.readAllLines(table) : List.of();
+    }
+
+    /** A bridge would take over this machine's route to its subnet. */
+    static List<String> unrouted(List<String> routes, long offset) {
+      return RANGES.stream()
+          .flatMap(range ->
+              IntStream.range(0, SUBNETS)
+                  .mapToObj(at -> range + "." + (SUBNETS + (offset + at) % SUBNETS)))
+          .filter(prefix -> routes.stream().skip(1).noneMatch(route -> overlaps(route, prefix)))
+          .toList();
+    }
+
+    /** A route's addresses are hexadecimal, with the first octet last. */
+    private static boolean overlaps(String route, String prefix) {
+      String[] fields = route.split("\\s+", -1);
+      int mask = Integer.reverseBytes(Integer.parseUnsignedInt(fields[7], 16)) & 0xffffff00;
+      int target = Integer.reverseBytes(Integer.parseUnsignedInt(fields[1], 16));
+      int own = ByteBuffer.wrap(InetAddress.ofLiteral(prefix + ".0").getAddress()).getInt();
+      // A VPN replaces the default route by two halves.
+      return Integer.bitCount(mask) > 1 && (own & mask) == (target & mask);
     }
 
     private static String create(
@@ -216,10 +247,6 @@ record ContainerLayout(
               .withLabels(labels)
               .exec()
               .getId());
-    }
-
-    static String prefix(int subnet) {
-      return "198." + (18 + subnet / 256) + "." + subnet % 256;
     }
 
     /** The address of a node, numbered from 1. */

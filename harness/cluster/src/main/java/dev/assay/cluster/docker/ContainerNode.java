@@ -45,6 +45,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   private final ContainerEngine engine;
   private final ServerDefinition server;
   private final NodePlan plan;
+  private final NodePlan first;
 
   /** The plan from which the next container is created. */
   private NodePlan version;
@@ -101,6 +102,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     this.server = node.server();
     this.plan = node.plan();
     this.version = first;
+    this.first = version;
     this.published = published;
     this.ports = ports;
     this.recipe = recipe;
@@ -181,9 +183,10 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   }
 
   @Override
-  public synchronized void upgrade() throws IOException {
-    if (!version.equals(plan)) {
-      version = plan;
+  public synchronized void useVersion(boolean older) throws IOException {
+    NodePlan wanted = older ? first : plan;
+    if (!version.equals(wanted)) {
+      version = wanted;
       renew();
     }
   }

@@ -3,11 +3,10 @@
  *
  * <p>The <em>engine</em> is Docker's daemon or a compatible one, found by Testcontainers and driven
  * by docker-java. An <em>image</em> is built from the local JDK and C library, without a base
- * image, and tagged with a hash of its contents. Each node has a fixed address from 198.18.0.0/15,
- * which is reserved for tests, and a published port on 127.0.0.1 that survives restarts; clients
- * connect through the link proxy. The node's folder is mounted at its host path, so its
- * configuration, data and log are always accessible. <em>Labels</em> on every resource name its run
- * and the harness that owns it.
+ * image, and tagged with a hash of its contents. Each node has a fixed address from a private
+ * range, and a published port on 127.0.0.1 that survives restarts; clients connect through the link
+ * proxy. The node's folder is mounted at its host path, so its configuration, data and log are
+ * always accessible. <em>Labels</em> on every resource name its run and the harness that owns it.
  *
  * <p>Links between nodes are cut by packet <em>rules</em> in the receiver's network namespace.
  * <em>Link probes</em> prove a cut: the harness connects sockets that it creates inside the

@@ -106,8 +106,8 @@ public interface FaultyNode {
   /** Called at a power loss, right after the signal that kills it. Must not block. */
   default void powerOff() {}
 
-  /** Switches to the version under test at the next start. */
-  void upgrade() throws IOException;
+  /** Selects the version of the next start: the first one, or the one under test. */
+  void useVersion(boolean older) throws IOException;
 
   /** Makes a stopped node's next start read its plan and folder afresh. */
   void renew() throws IOException;

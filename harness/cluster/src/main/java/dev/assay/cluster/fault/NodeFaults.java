@@ -337,9 +337,7 @@ public final class NodeFaults implements FaultFamily {
 
   /** Marks an action that is healed while links are held, so that its nodes may lack a quorum. */
   static FaultAction whileHeld(FaultAction action) {
-    Map<String, Object> parameters = new TreeMap<>(action.parameters());
-    parameters.put(HELD, true);
-    return new FaultAction(action.id(), action.kind(), action.nodes(), action.links(), parameters);
+    return action.with(HELD, true);
   }
 
   /** Starts those of an action's nodes that nothing else holds down. */
@@ -423,6 +421,10 @@ public final class NodeFaults implements FaultFamily {
   /** Counts only these nodes toward a majority. */
   public void countOnly(Predicate<String> voting) {
     votes = voting;
+  }
+
+  List<FaultyNode> group(FaultyNode member) {
+    return member.groupAmong(nodes.values());
   }
 
   private List<FaultyNode> voters(FaultyNode member) {

@@ -62,10 +62,10 @@ public final class NodeHealth {
       boolean over =
           Deadline.in(Duration.ofMillis(server.claims().recoveryMillis()))
               .poll(
-                  () -> exited(nodes).isPresent() || last.updateAndGet(_ -> status(node)).serves());
+                  () -> exited(nodes).isPresent() || isFinal(last.updateAndGet(_ -> status(node))));
       Optional<String> exited = exited(nodes);
-      if (exited.isPresent()) {
-        return exited.get();
+      if (exited.isPresent() || last.get().isUnusable()) {
+        return exited.orElseGet(() -> last.get().detail());
       }
       FaultyNode.Life life = node.latest().orElseThrow();
       if (!over) {
@@ -80,6 +80,10 @@ public final class NodeHealth {
       served(node, life);
     }
     return "";
+  }
+
+  private static boolean isFinal(NodeStatus status) {
+    return status.serves() || status.isUnusable();
   }
 
   /**

@@ -4,6 +4,9 @@ import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.ErrorText;
+import dev.assay.core.system.Abilities;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,19 +14,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code upgrade}: kills a node that runs an older version and restarts it on the version under
- * test. As proof, its reported version or its running program must change.
+ * {@code upgrade} and {@code rollback}: stops a node gracefully, and starts it on the other
+ * version. As proof, its reported version or its running program must change. The roll stops for
+ * good at a node that does not serve again, or at a step that fails.
  */
-public record UpgradeFaults(NodeFaults processes) implements FaultFamily {
+public final class UpgradeFaults implements FaultFamily {
+  /** Outlasts any other fault that keeps the node which was changed last from serving. */
+  private static final Duration RETURN = Duration.ofSeconds(20);
 
   /** How long to wait for a node that another fault holds down. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** The most characters shown of a version. */
   private static final int MOST = 200;
+
+  private final NodeFaults processes;
+  private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable FaultyNode latest;
+  private volatile String stopped = "";
+
+  public UpgradeFaults(NodeFaults processes) {
+    this.processes = processes;
+  }
 
   @Override
   public Set<ActionKind> kinds() {
@@ -32,24 +50,101 @@ public record UpgradeFaults(NodeFaults processes) implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    Map<String, String> before = new TreeMap<>();
+    List<Evidence> all = new ArrayList<>();
     for (String name : action.nodes()) {
-      before.put(name, awaitVersion(name));
+      all.add(change(processes.node(name), action.on(List.of(name))));
     }
-    Evidence killed = processes.kill(action);
-    for (String name : action.nodes()) {
-      processes.node(name).upgrade();
+    return Evidence.all(all, "; ");
+  }
+
+  private Evidence change(FaultyNode node, FaultAction action)
+      throws IOException, InterruptedException {
+    boolean back = action.parameters().containsKey(Parameters.BACK);
+    awaitLatest();
+    if (stopped.isEmpty() && upgraded.contains(node.name()) != back) {
+      return Evidence.skipped(node.name() + " has that version already");
     }
+    step("before", node, back);
+    if (!stopped.isEmpty()) {
+      return Evidence.skipped("the roll has stopped, because " + stopped);
+    }
+    return restart(node, action, back);
+  }
+
+  private Evidence restart(FaultyNode node, FaultAction action, boolean back)
+      throws IOException, InterruptedException {
+    String old = awaitVersion(node.name());
+    // The restart kills a server that has not ended by then.
+    Evidence ended =
+        processes.kill(
+            new FaultAction(action.id(), ActionKind.STOP, action.nodes(), List.of(), Map.of()));
+    node.useVersion(back);
+    var _ = back ? upgraded.remove(node.name()) : upgraded.add(node.name());
     Evidence started = processes.restart(action);
-    List<String> seen = new ArrayList<>(List.of(killed.proof(), started.proof()));
-    boolean proven = killed.proven() && started.proven();
-    for (String name : action.nodes()) {
-      String old = before.getOrDefault(name, "");
-      String now = awaitVersion(name);
-      proven &= !old.isEmpty() && !now.isEmpty() && !now.equals(old);
-      seen.add("%s: %s before, %s now".formatted(name, said(old), said(now)));
+    String now = started.proven() ? awaitVersion(node.name()) : "";
+    latest = node;
+    if (node.server().ability(Abilities.UpgradeSteps.class).isPresent()) {
+      awaitLatest();
+      step("after", node, back);
     }
-    return new Evidence(proven, String.join("; ", seen), started.details());
+    Map<String, Object> details = new TreeMap<>(started.details());
+    details.put(Parameters.REMAINING, (long) remaining(node, back));
+    return new Evidence(
+        started.proven()
+            && stopped.isEmpty()
+            && !old.isEmpty()
+            && !now.isEmpty()
+            && !now.equals(old),
+        "%s; %s; %s: %s before, %s now%s"
+            .formatted(
+                ended.proof(),
+                started.proof(),
+                node.name(),
+                said(old),
+                said(now),
+                stopped.isEmpty() ? "" : "; " + stopped),
+        details);
+  }
+
+  private int remaining(FaultyNode node, boolean back) {
+    return (int)
+        processes.group(node).stream().filter(it -> upgraded.contains(it.name()) == back).count();
+  }
+
+  private void awaitLatest() throws IOException, InterruptedException {
+    FaultyNode node = latest;
+    if (node != null && stopped.isEmpty()) {
+      AtomicBoolean back = new AtomicBoolean();
+      var _ =
+          Deadline.in(RETURN)
+              .poll(() -> {
+                back.set(NodeHealth.status(node).serves());
+                return back.get() || hasDied(node);
+              });
+      stopped =
+          back.get() || isHeld(node) ? "" : node.name() + " does not serve on its new version";
+      latest = null;
+    }
+  }
+
+  private boolean hasDied(FaultyNode node) {
+    return !node.runs() && !isHeld(node);
+  }
+
+  private boolean isHeld(FaultyNode node) {
+    return !processes.holders(node.name(), -1).isEmpty();
+  }
+
+  private void step(String when, FaultyNode node, boolean back) throws InterruptedException {
+    Abilities.UpgradeSteps steps = node.server().ability(Abilities.UpgradeSteps.class).orElse(null);
+    try {
+      if (steps != null && stopped.isEmpty()) {
+        steps.take(
+            when + (back ? "-rollback" : "-upgrade"), node.statusPlan(), remaining(node, back));
+      }
+    } catch (IOException e) {
+      stopped = ErrorText.message(e);
+    }
   }
 
   private static String said(String version) {

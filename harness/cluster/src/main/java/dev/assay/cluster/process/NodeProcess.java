@@ -53,6 +53,7 @@ final class NodeProcess implements FaultyNode {
 
   private final PlannedNode node;
   private final NodePlan plan;
+  private final NodePlan first;
 
   /** The plan for the next start. */
   private NodePlan version;
@@ -86,6 +87,7 @@ final class NodeProcess implements FaultyNode {
     this.node = node;
     this.plan = node.plan();
     this.version = first;
+    this.first = version;
     this.groups = groups;
     this.devices = devices;
     this.placement = placement;
@@ -174,8 +176,8 @@ final class NodeProcess implements FaultyNode {
   }
 
   @Override
-  public synchronized void upgrade() {
-    version = plan;
+  public synchronized void useVersion(boolean older) {
+    version = older ? first : plan;
   }
 
   @Override

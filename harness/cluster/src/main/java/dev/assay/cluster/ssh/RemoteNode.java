@@ -200,7 +200,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   }
 
   @Override
-  public void upgrade() {
+  public void useVersion(boolean older) {
     throw new UnsupportedOperationException("Assay bug: local upgrade of remote " + name());
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.docker.ContainerLayout.RunNetwork;
 import dev.assay.cluster.docker.ImageBuilder.RootFileSystem;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ContainerLayoutTest {
@@ -28,9 +29,13 @@ final class ContainerLayoutTest {
   }
 
   @Test
-  void everySubnetIsInTheRangeReservedForTesting() {
-    assertThat(RunNetwork.prefix(0)).isEqualTo("198.18.0");
-    assertThat(RunNetwork.prefix(300)).isEqualTo("198.19.44");
-    assertThat(new RunNetwork("id", "198.18.7").of(2)).isEqualTo("198.18.7.12");
+  void aSubnetIsPrivateAndTakesOverNoRoute() {
+    String heading = "Iface Destination Gateway Flags RefCnt Use Metric Mask";
+    String usual = "eth0 00000000 0100000A 0003 0 0 0 00000000";
+    String vpn = "tun0 0000000A 00000000 0001 0 0 0 000000FF";
+    String lan = "eth0 00811CAC 00000000 0001 0 0 0 80FFFFFF";
+    assertThat(RunNetwork.unrouted(List.of(heading, usual), 1)).startsWith("10.198.129");
+    assertThat(RunNetwork.unrouted(List.of(heading, vpn, lan), 1)).startsWith("172.28.130");
+    assertThat(new RunNetwork("id", "10.198.7").of(2)).isEqualTo("10.198.7.12");
   }
 }

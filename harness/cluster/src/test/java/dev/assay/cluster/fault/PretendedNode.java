@@ -118,7 +118,7 @@ final class PretendedNode implements FaultyNode {
   }
 
   @Override
-  public void upgrade() {}
+  public void useVersion(boolean older) {}
 
   @Override
   public void renew() {}

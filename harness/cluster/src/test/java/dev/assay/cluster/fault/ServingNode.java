@@ -127,7 +127,7 @@ public final class ServingNode implements FaultyNode {
   }
 
   @Override
-  public void upgrade() {}
+  public void useVersion(boolean older) {}
 
   @Override
   public void renew() {}

@@ -89,4 +89,10 @@ public record FaultAction(
 
   /** The name that represents all clients in a {@link Link}. */
   public static final String CLIENTS = Links.CLIENTS;
+
+  public FaultAction with(String parameter, Object value) {
+    Map<String, Object> all = new TreeMap<>(parameters);
+    all.put(parameter, value);
+    return new FaultAction(id, kind, nodes, links, all);
+  }
 }

@@ -22,6 +22,11 @@ public record Moment(String name, long delayNanos, boolean hitsNode, long within
   static final Spelling SPELLING =
       new Spelling(Place.BEFORE_INJECTION, NAME, "", false, List.of(DELAY, HITS), Moment::read);
 
+  /** Whether the fault waits for a moment. */
+  public static boolean delays(PlannedFault stored) {
+    return stored.parameters().containsKey(NAME);
+  }
+
   private static List<Condition> read(PlannedFault stored) {
     return List.of(
         new Moment(

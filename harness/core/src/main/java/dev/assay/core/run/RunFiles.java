@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * folder.
  */
 public record RunFiles(Path folder) {
+  /** The folder of a node for the keys that Assay generates. It is deleted when the run ends. */
+  public static final String CREDENTIALS = "assay-credentials";
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

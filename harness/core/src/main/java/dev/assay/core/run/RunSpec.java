@@ -122,6 +122,22 @@ public record RunSpec(
       return with(plugin, consistency, file, others);
     }
 
+    public Own withDeployment(String composeFile, Map<String, String> credentials) {
+      return new Own(
+          endpoints,
+          client,
+          plugin,
+          server,
+          consistency,
+          faultCommands,
+          nodeNames,
+          faultTimeoutMillis,
+          credentials,
+          file,
+          composeFile,
+          hosts);
+    }
+
     private Own with(String plugin, String consistency, String file, List<String> hosts) {
       return new Own(
           endpoints,

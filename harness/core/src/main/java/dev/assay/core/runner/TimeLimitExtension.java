@@ -28,7 +28,7 @@ final class TimeLimitExtension {
     this.tracker = tracker;
   }
 
-  /** Awaits one fault of each kind in this plan. */
+  /** Awaits one fault of each kind in this plan, and every step of an upgrade. */
   void expect(List<Fault> plan) {
     plan.forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
   }
@@ -44,7 +44,9 @@ final class TimeLimitExtension {
   void begun(String kind, FaultReport answer) {
     if (answer.bypassed()) {
       faults.keySet().removeIf(FaultKind::hitsPeerLinks);
-    } else if (answer.proven() || answer.allLinksIdle() || answer.neverApplies()) {
+    } else if ((answer.proven() && !FaultKind.named(kind).has(FaultKind.Trait.ONCE))
+        || answer.allLinksIdle()
+        || answer.neverApplies()) {
       faults.remove(kind);
     } else {
       faults.computeIfPresent(kind, (_, left) -> left == 1 ? null : left - 1);

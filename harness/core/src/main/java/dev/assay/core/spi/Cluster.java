@@ -151,6 +151,7 @@ public interface Cluster extends AutoCloseable {
       Map<String, String> state,
       String refused,
       boolean remembered) {
+    private static final String UNUSABLE = "unusable";
     private static final int MOST_VALUES = 8;
     private static final int LONGEST_WORD = NodeState.LONGEST_VALUE;
 
@@ -176,6 +177,15 @@ public interface Cluster extends AutoCloseable {
 
     public NodeStatus(boolean reachable, String mode, long epoch, String detail) {
       this(reachable, mode, epoch, detail, Map.of());
+    }
+
+    /** The status of a server that lacks something which the clients need. Waiting is in vain. */
+    public static NodeStatus unusable(String reason) {
+      return new NodeStatus(true, UNUSABLE, -1, reason);
+    }
+
+    public boolean isUnusable() {
+      return mode.equals(UNUSABLE);
     }
 
     private static String word(String text) {

@@ -8,14 +8,23 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An external cluster, which the harness did not start.
+ * A cluster that the clients' own system has not configured.
  *
  * @param nodes the unresolved endpoint of each node, by node name
  * @param security TLS and credentials for its clients
- * @param nodeFaults whether the run kills, stops or pauses nodes
+ * @param nodeFaults whether the run kills, stops or pauses nodes of a cluster that is external
+ * @param external whether it ran before; otherwise Assay has just started it, and awaits each node
  */
 public record RunningCluster(
-    Map<String, InetSocketAddress> nodes, ClientSecurity security, boolean nodeFaults) {
+    Map<String, InetSocketAddress> nodes,
+    ClientSecurity security,
+    boolean nodeFaults,
+    boolean external) {
+  /** A cluster that Assay has started. */
+  public RunningCluster(Map<String, InetSocketAddress> nodes, ClientSecurity security) {
+    this(nodes, security.forAnyHost(), false, false);
+  }
+
   public RunningCluster {
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
   }

@@ -2,6 +2,7 @@ package dev.assay.core.system;
 
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
@@ -32,9 +33,23 @@ public final class Abilities {
     /** Like {@link Launcher#command}, in a container that mounts the node's folder. */
     Command commandInImage(NodePlan plan);
 
+    /** Whether nodes with these settings have no program outside the image. */
+    default boolean needsImage(Map<String, String> settings) {
+      return settings.containsKey(InstalledServer.IMAGE);
+    }
+
     /** The user's scripts, mounted read-only; the command then replaces the entry point. */
     default Optional<Path> scriptFolder() {
       return Optional.empty();
+    }
+  }
+
+  /** Runs as the services of a Compose file: the nodes in their order, and all others. */
+  public record Deployment(List<Container> nodes, List<Container> others) {
+    /** Whether the start has steps that a fault would spoil, such as a one-shot set-up. */
+    public boolean hasSetUp() {
+      return !others.isEmpty()
+          || nodes.stream().anyMatch(it -> it.needs().containsValue(Container.Stage.HEALTHY));
     }
   }
 
@@ -129,6 +144,16 @@ public final class Abilities {
     }
   }
 
+  /** Was seen to lack what these workloads need, each with the reason. */
+  public record Lacks(Map<String, String> workloads) {}
+
+  /** All its clients log in as one user, whom every access list then includes. */
+  public record SharedLogin() {
+    public static @Nullable SharedLogin when(boolean secured) {
+      return secured ? new SharedLogin() : null;
+    }
+  }
+
   /** Logs one line with this regular expression for each snapshot from another node. */
   public record SnapshotLog(String pattern) {}
 
@@ -189,4 +214,15 @@ public final class Abilities {
    *     program proves an upgrade
    */
   public record Upgrade(Map<String, String> olderVersion, String versionLine) {}
+
+  /** Needs steps around each node's change of version. */
+  public interface UpgradeSteps {
+    /**
+     * Takes one step, while the node runs.
+     *
+     * @param step {@code before-upgrade}, {@code after-upgrade}, or the same with {@code rollback}
+     * @param remaining how many nodes have not been changed yet
+     */
+    void take(String step, NodePlan node, int remaining) throws IOException, InterruptedException;
+  }
 }

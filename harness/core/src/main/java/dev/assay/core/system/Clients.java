@@ -31,6 +31,11 @@ public interface Clients {
     return Map.of();
   }
 
+  /** Whether a server that Assay has not configured may add to these, once it has served. */
+  default boolean surveysServers() {
+    return false;
+  }
+
   /**
    * The built-in workloads that use one service's own API, and that these clients can run. No other
    * clients are offered them. May block.

@@ -7,6 +7,7 @@ import dev.assay.core.fault.LossLimit;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import dev.assay.history.fault.FaultKind;
 import java.util.HashMap;
@@ -87,6 +88,26 @@ public record ServerDefinition(
 
   public Optional<Image> image(Map<String, String> settings) {
     return ability(Abilities.Containers.class).flatMap(containers -> containers.image(settings));
+  }
+
+  /** What a node runs on virtual time, if it has no program on this machine. */
+  public Optional<Container> container(NodePlan plan) {
+    return ability(Abilities.Deployment.class)
+        .map(it -> it.nodes().get(plan.number() - 1))
+        .or(() -> neededImage(plan.settings()).map(it -> Container.of(plan.name(), it)));
+  }
+
+  /** The image without which nodes with these settings cannot start. */
+  public Optional<String> neededImage(Map<String, String> settings) {
+    return ability(Abilities.Containers.class)
+        .filter(it -> it.needsImage(settings))
+        .flatMap(it -> it.image(settings))
+        .map(Image::name);
+  }
+
+  /** See {@link Abilities.Deployment#hasSetUp}. */
+  public boolean hasSetUp() {
+    return ability(Abilities.Deployment.class).filter(Abilities.Deployment::hasSetUp).isPresent();
   }
 
   public String knownCause(Violation violation) {

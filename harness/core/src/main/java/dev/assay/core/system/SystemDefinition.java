@@ -22,6 +22,11 @@ public record SystemDefinition(
     return server.claims();
   }
 
+  /** The same with another ability of its server. */
+  public <T> SystemDefinition with(Class<T> type, T ability) {
+    return new SystemDefinition(server.with(type, ability), clients, otherGroups);
+  }
+
   /** All nodes of a run whose main group has this size and these settings. */
   public Topology topology(int count, Map<String, String> settings) {
     NodeGroup main = new NodeGroup(name(), server, count, settings, false);

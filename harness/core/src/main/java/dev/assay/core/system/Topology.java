@@ -35,6 +35,7 @@ public record Topology(NodeGroup main, List<NodeGroup> others, boolean clientsFo
   /** What this machine lacks to start the nodes as processes; empty if nothing. */
   public String missing() {
     return groups().stream()
+        .filter(group -> group.server().neededImage(group.settings()).isEmpty())
         .map(group -> group.server().launcher().missing(group.settings()))
         .filter(lack -> !lack.isEmpty())
         .findFirst()

@@ -6,6 +6,7 @@ import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -31,6 +32,11 @@ public final class BorrowedBackend extends RealBackend {
   @Override
   public Capabilities capabilities(RunSpec.Own own) {
     return UsersContainers.capabilities();
+  }
+
+  @Override
+  SystemDefinition attach(TestDefinition test) {
+    return ForeignServers.attaching(test.system(), test.spec().own());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.assay.engine.backend;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.docker.ComposeFile;
 import dev.assay.cluster.docker.UsersContainers;
@@ -15,10 +17,15 @@ import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /** The containers of a user's Compose file. */
 public final class ComposeBackend extends RealBackend {
+  /** Each trial of a search needs the file, and Compose takes a fifth of a second to read it. */
+  private static final Cache<List<Object>, ComposeFile> READ =
+      CacheBuilder.newBuilder().maximumSize(8).build();
+
   /** Mounted folders may hold earlier data, and the images' versions are unknown. */
   ComposeBackend() {
     super("compose", "no Compose file: give --compose FILE");
@@ -27,9 +34,13 @@ public final class ComposeBackend extends RealBackend {
   /** Throws {@link UsageException} for a file that Compose refuses. */
   public static ComposeFile read(RunSpec.Own own) throws IOException {
     Path file = Path.of(own.compose());
-    var _ = NoInputException.unlessRead(file, () -> Files.size(file));
+    List<Object> state =
+        List.of(file, NoInputException.unlessRead(file, () -> Files.getLastModifiedTime(file)));
     try {
-      return ComposeFile.read(file);
+      ComposeFile known = READ.getIfPresent(state);
+      ComposeFile read = known == null ? ComposeFile.read(file) : known;
+      READ.put(state, read);
+      return read;
     } catch (IllegalArgumentException wrong) {
       throw new UsageException(wrong);
     } catch (InterruptedException _) {
@@ -45,6 +56,11 @@ public final class ComposeBackend extends RealBackend {
   @Override
   public boolean controlsLinks(SystemDefinition tested) {
     return true;
+  }
+
+  @Override
+  SystemDefinition attach(TestDefinition test) {
+    return ForeignServers.attaching(test.system(), test.spec().own());
   }
 
   @Override

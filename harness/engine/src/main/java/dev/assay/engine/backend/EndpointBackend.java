@@ -78,7 +78,8 @@ final class EndpointBackend extends RealBackend {
       attached =
           system
               .clients()
-              .attach(system, new RunningCluster(nodes, security, !commanded(spec).isEmpty()));
+              .attach(
+                  system, new RunningCluster(nodes, security, !commanded(spec).isEmpty(), true));
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     } catch (IOException refused) {

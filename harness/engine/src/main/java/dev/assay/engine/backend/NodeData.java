@@ -46,6 +46,10 @@ final class NodeData {
       return name.getNameCount() == 2 && LOGS.contains(name.getName(1).toString());
     }
 
+    boolean isCredential() {
+      return name.getNameCount() > 1 && name.getName(1).toString().equals(RunFiles.CREDENTIALS);
+    }
+
     boolean inDataDirectory() {
       return name.getNameCount() > 1 && name.getName(1).toString().equals(NodeDisk.DATA);
     }
@@ -64,6 +68,7 @@ final class NodeData {
 
   /** Deletes the largest files until the rest fits the limit, and lists them in a file. */
   void trim() {
+    items().stream().filter(Item::isCredential).forEach(this::delete);
     List<Item> data =
         items().stream()
             .filter(item -> item.bytes > 0 && !item.isLog())

@@ -112,13 +112,23 @@ final class VirtualBackend extends RealBackend {
     List<NodeGroup> others =
         tested.otherGroups().stream()
             .map(it ->
-                new NodeGroup(it.name(), hosted(it.server()), it.count(), it.settings(), it.side()))
+                new NodeGroup(
+                    it.name(),
+                    hosted(it.server(), it.settings()),
+                    it.count(),
+                    it.settings(),
+                    it.side()))
             .toList();
-    var system = new SystemDefinition(hosted(tested.server()), tested.clients(), others);
+    var system = new SystemDefinition(hosted(tested.server(), settings), tested.clients(), others);
     return super.means(system, settings, own);
   }
 
-  private static ServerDefinition hosted(ServerDefinition server) {
+  private static ServerDefinition hosted(ServerDefinition given, Map<String, String> settings) {
+    ServerDefinition server =
+        given.neededImage(settings).isEmpty()
+            ? given
+            : given.without(
+                "a guest cannot change its image; use --cluster docker", ActionKind.UPGRADE);
     return server.ability(Abilities.VirtualTime.class).filter(it -> !it.membership()).isEmpty()
         ? server
         : server.without(
@@ -141,6 +151,14 @@ final class VirtualBackend extends RealBackend {
               .formatted(group.server().name()));
     }
     return Support.platform().isEmpty() ? topology.missing() : Support.platform();
+  }
+
+  @Override
+  String version(ServerDefinition server, Map<String, String> settings) {
+    return server
+        .neededImage(settings)
+        .map(image -> "image " + ComposedSystem.shown(image))
+        .orElseGet(() -> super.version(server, settings));
   }
 
   @Override

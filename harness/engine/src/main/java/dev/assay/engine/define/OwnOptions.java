@@ -90,7 +90,6 @@ final class OwnOptions {
         !own.compose().isEmpty() && (server || endpoints),
         "--compose starts the nodes: omit --server and --endpoints");
     refuse(server && !client, "--server needs --client");
-    refuse(!own.connect().isEmpty() && !endpoints, "--connect needs --endpoints");
   }
 
   private static void requireHosts(RunSpec.Own own) {

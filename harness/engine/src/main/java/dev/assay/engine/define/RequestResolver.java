@@ -21,6 +21,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
@@ -59,6 +60,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +133,7 @@ final class RequestResolver {
       throws IOException {
     boolean byDefault = request.faults.isEmpty() && request.from == null && !request.has(BUG);
     TestSetup setup = placed.setup();
-    List<String> listed = or(request.faults, usual);
+    List<String> listed = withClaimedRollback(or(request.faults, usual));
     List<String> named = byDefault ? placed.defaultFaults(listed) : listed;
     List<String> words =
         Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
@@ -153,6 +155,13 @@ final class RequestResolver {
             .orElseGet(
                 () -> setup.test(spec, words, null).withNotice((notice + "\n" + dropped).strip()));
     return byDefault ? test.withOmissionsReported() : test;
+  }
+
+  private List<String> withClaimedRollback(List<String> words) {
+    boolean claimed = file.filter(Description::claimsRollback).isPresent();
+    return claimed && words.contains(FaultKind.UPGRADE.word())
+        ? Stream.concat(words.stream(), Stream.of(FaultKind.ROLLBACK.word())).distinct().toList()
+        : words;
   }
 
   /**
@@ -271,6 +280,13 @@ final class RequestResolver {
         OwnOptions.merged(
             request.own, request.has(CLUSTER) ? base.own().withHosts(List.of()) : base.own());
     Backend hosting = hosting(asked, own);
+    refuse(
+        !own.connect().isEmpty()
+            && !hasUsersServers(own)
+            && own.endpoints().isEmpty()
+            && own.file().isEmpty(),
+        "--connect is for servers that you have configured; for a built-in one, use --set"
+            + " secure=true (docs/reference/systems.md)");
     SystemProvider supplied = supplied(asked, own);
     if (supplied instanceof DescribedSystem described && own.compose().isEmpty()) {
       Descriptions.requireCluster(described.description(), hosting.name());
@@ -286,7 +302,16 @@ final class RequestResolver {
             .withVariety(asked.variety().on(hosting.name()))
             .withStartDate(startDate(asked, hosting));
     SystemProvider provider = TestSetup.provider(spec, supplied, hosting);
-    boolean usersServers = request.containers != null || !own.compose().isEmpty();
+    spec = spec.withSettings(TestSetup.hidden(provider, settings(asked, own, provider)));
+    return new Placed(spec, loaded(spec, provider, supplied == null, hosting), "");
+  }
+
+  private boolean hasUsersServers(RunSpec.Own own) {
+    return request.containers != null || !own.compose().isEmpty();
+  }
+
+  private Map<String, String> settings(RunSpec asked, RunSpec.Own own, SystemProvider provider) {
+    boolean usersServers = hasUsersServers(own);
     Map<String, String> settings =
         new TreeMap<>(usersServers ? provider.stockSettings() : Map.of());
     if (!usersServers && own.endpoints().isEmpty()) {
@@ -296,8 +321,11 @@ final class RequestResolver {
     refuse(
         !own.endpoints().isEmpty() && !settings.isEmpty() && !(provider instanceof ProtocolSystem),
         "--set" + NOT_FOR_ENDPOINTS);
-    spec = spec.withSettings(TestSetup.hidden(provider, settings));
-    return new Placed(spec, loaded(spec, provider, supplied == null, hosting), "");
+    refuse(
+        usersServers && settings.containsKey(SecureSetting.KEY),
+        "--set secure does not apply to your own containers: give their credentials with"
+            + " --connect");
+    return settings;
   }
 
   /**
@@ -429,8 +457,13 @@ final class RequestResolver {
   private Backend hosting(RunSpec asked, RunSpec.Own own) {
     boolean serversGiven = request.has(CLUSTER) || request.has(NODES) || request.has(BUG);
     if (!own.compose().isEmpty()) {
-      refuse(serversGiven, "--compose defines the servers: omit --cluster, --nodes and --bug");
-      return Backends.COMPOSE;
+      boolean virtual =
+          asked.cluster().equals(StartDate.CLUSTER)
+              && (request.has(CLUSTER) || request.from != null);
+      refuse(
+          (request.has(CLUSTER) && !virtual) || request.has(NODES) || request.has(BUG),
+          "--compose defines the servers: omit --nodes, --bug, and any --cluster but virtual");
+      return virtual ? Backends.VIRTUAL : Backends.COMPOSE;
     }
     if (!own.endpoints().isEmpty()) {
       refuse(request.has(CLUSTER), "--cluster" + NOT_FOR_ENDPOINTS);

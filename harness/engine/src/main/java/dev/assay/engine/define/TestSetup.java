@@ -19,6 +19,7 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.ComposedSystem;
 import dev.assay.engine.cover.SystemTraits;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -59,9 +60,24 @@ public record TestSetup(
   }
 
   static TestSetup of(RunSpec spec, SystemProvider provider, Backend hosting, String rerun) {
+    Map<String, String> connect = spec.own().connect();
+    SystemProvider chosen =
+        provider instanceof DescribedSystem file && spec.own().endpoints().isEmpty()
+            ? file.connecting(connect)
+            : provider;
+    SystemDefinition defined =
+        UsageException.unlessGiven(() -> chosen.define(Secrets.revealed(spec.settings())));
+    boolean composed = !spec.own().compose().isEmpty() && hosting.name().equals(StartDate.CLUSTER);
+    SystemDefinition placed = composed ? ComposedSystem.of(defined, spec.own()) : defined;
     SystemDefinition system =
-        UsageException.unlessGiven(() -> provider.define(Secrets.revealed(spec.settings())));
-    return new TestSetup(system, hosting, WorkloadCatalog.of(spec.own().plugin()), rerun);
+        connect.isEmpty()
+            ? placed
+            : placed.with(Abilities.SharedLogin.class, new Abilities.SharedLogin());
+    return new TestSetup(
+        ServerSurvey.applied(system, spec.own()),
+        hosting,
+        WorkloadCatalog.of(spec.own().plugin()),
+        rerun);
   }
 
   /** Masks the secrets of a stored run, which an earlier version may have recorded. */
@@ -236,7 +252,7 @@ public record TestSetup(
       UsageException.refuse(
           untested.filter(it -> it.includes(name, settings)).isPresent(),
           ("--set %s would not be tested, because this run connects to %s without TLS or a login:"
-                  + " omit it (docs/reference/systems.md)")
+                  + " omit it, or see --set secure=true in docs/reference/systems.md")
               .formatted(key, system.name()));
     }
   }
@@ -274,6 +290,10 @@ public record TestSetup(
     if (system.claims().transactions().isEmpty()) {
       Workloads.transactional()
           .forEach(name -> unserved.put(name, "the client has no transactions with reads"));
+    }
+    system.server().ability(Abilities.Lacks.class).ifPresent(it -> unserved.putAll(it.workloads()));
+    if (system.server().ability(Abilities.SharedLogin.class).isPresent()) {
+      unserved.putIfAbsent("access", "its clients need identities of their own, but share a login");
     }
     Sharding.of(system).ifPresent(shards -> unserved.putAll(shards.unsupportedWorkloads()));
     return unserved;

@@ -89,7 +89,8 @@ public final class Descriptions {
 
   /** The built-in systems are known to work on virtual time, where no busy machine ends a lease. */
   private static Backend usualHosting(Description description) {
-    if (description.isStock() && Backends.VIRTUAL.unavailable().isEmpty()) {
+    if (description.hasImageFile()
+        || (description.isStock() && Backends.VIRTUAL.unavailable().isEmpty())) {
       return Backends.VIRTUAL;
     }
     return description.hasCommand() ? Backends.NAMESPACE : Backends.DOCKER;
@@ -113,9 +114,14 @@ public final class Descriptions {
           "--server has no image: use --cluster process, namespace or virtual");
       return;
     }
-    boolean namespace =
-        Set.of(Backends.NAMESPACE.name(), Backends.VIRTUAL.name(), Backends.HOSTS.name())
-            .contains(cluster);
+    if (cluster.equals(Backends.VIRTUAL.name())) {
+      return;
+    }
+    UsageException.refuse(
+        description.hasImageFile(),
+        "the description's image is a file, which needs --cluster virtual; or load it into Docker,"
+            + " and give its name");
+    boolean namespace = Set.of(Backends.NAMESPACE.name(), Backends.HOSTS.name()).contains(cluster);
     UsageException.refuse(
         !namespace && !cluster.equals(Backends.DOCKER.name()),
         "the nodes of a description file use fixed ports, so each needs its own IP address: use"
@@ -123,7 +129,7 @@ public final class Descriptions {
     UsageException.refuse(
         namespace ? !description.hasCommand() : !description.hasImage(),
         namespace
-            ? "the description file has no command: add one, or use --cluster docker"
+            ? "the description file has no command: add one, or use --cluster docker or virtual"
             : "--cluster docker needs the key image, or command and programs, in the description"
                 + " file");
   }

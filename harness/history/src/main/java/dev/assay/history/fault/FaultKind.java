@@ -126,7 +126,7 @@ public enum FaultKind {
       on(PROCESS).effect(STOPS).draws(Parameters::powerLoss).with(RESTARTS, TRIGGERED, IN_DISK)),
   UPGRADE(
       Phrase.of(
-          "Upgrade the nodes to the next version of the server, {nodes} at a time", "one node"),
+          "Stop {nodes} gracefully, and start the next version of the server", "each node in turn"),
       on(PROCESS).effect(UNSETTLES).leastNodes(3).hits(EACH).with(RESTARTS, ONCE, ALL_ONLY)),
   MEMBERSHIP(
       Phrase.of("Remove {nodes} from the cluster, delete its data", "a node")
@@ -228,7 +228,15 @@ public enum FaultKind {
   CLIENT_LOST_REPLY("Drop the next reply to a client, and reset its connection", ofClient()),
   CLIENT_CLOCK_JUMP(
       "Shift the wall clock of a client's program by up to an hour",
-      ofClient().draws(Parameters::clientClockJump));
+      ofClient().draws(Parameters::clientClockJump)),
+  ROLLBACK(
+      Phrase.of("Return {nodes} to the older version of the server", "upgraded nodes"),
+      on(PROCESS)
+          .action("upgrade")
+          .effect(UNSETTLES)
+          .leastNodes(3)
+          .hits(EACH)
+          .with(RESTARTS, ONCE, NAMED_ONLY));
 
   /** The names of the {@linkplain #groups groups of kinds}. */
   public static final List<String> GROUPS = FaultNames.groups();
@@ -343,7 +351,7 @@ public enum FaultKind {
     BRIEF,
     /** The fault leaves nothing behind that a retry would have to heal first. */
     MOMENTARY,
-    /** The fault cannot be repeated within a run. */
+    /** The fault changes a node's version, and so hits each node once. */
     ONCE,
     /** The fault may end a process as a side effect. */
     MAY_CRASH,

@@ -254,4 +254,10 @@ public final class Parameters {
     drawn.put(name, value);
     forms.put(name, form);
   }
+
+  /** Marks a change of version that goes back to the older one. */
+  public static final String BACK = "back";
+
+  /** In the proof of a change of version: how many nodes of the group are still to change. */
+  public static final String REMAINING = "remaining";
 }

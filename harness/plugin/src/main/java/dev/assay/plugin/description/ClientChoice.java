@@ -1,8 +1,10 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.lease.LeaseClaims;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.Secrets;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.plugin.app.host.ClassProgram;
@@ -70,7 +72,7 @@ final class ClientChoice {
             client.get("options"), "[a-z][a-z0-9.-]*", "an option's name", global);
     client
         .get("options")
-        .require(!client.get("options").present() || isConfigurable(), "needs " + suited);
+        .require(!client.get("options").present() || protocol.isPresent(), "needs a protocol");
   }
 
   boolean isConfigurable() {
@@ -116,18 +118,53 @@ final class ClientChoice {
     return ClientJvm.path(type.getProtectionDomain().getCodeSource().getLocation()).toString();
   }
 
+  /**
+   * TLS and the login of a client that takes no other options.
+   *
+   * @param given the options of {@code --connect}, which replace those of the same names
+   */
+  ClientSecurity security(Map<String, String> global, Map<String, String> given) {
+    if (protocol.isEmpty() || isConfigurable()) {
+      Arguments.refuse(
+          !given.isEmpty(),
+          "--connect is for the clients of etcd, ZooKeeper, Redis and NATS: give this client its"
+              + " options in the description");
+      return ClientSecurity.NONE;
+    }
+    Map<String, String> all = new TreeMap<>();
+    options.forEach((key, template) -> {
+      String value = template.fill(global);
+      if (!value.isEmpty()) {
+        all.put(key, ClientSecurity.FILES.contains(key) ? inFolder(value, global) : value);
+      }
+    });
+    all.putAll(given);
+    try {
+      return given.isEmpty() ? ClientSecurity.read("options", all) : ClientSecurity.read(all);
+    } catch (IllegalArgumentException wrong) {
+      throw given.isEmpty() ? client.wrong(String.valueOf(wrong.getMessage())) : wrong;
+    }
+  }
+
+  private static String inFolder(String file, Map<String, String> global) {
+    return file.startsWith("/") ? file : global.get("here") + "/" + file;
+  }
+
   /** A relative path starts at the description's folder. */
   Optional<String> passwordFile(Map<String, String> global) {
     return Optional.ofNullable(options.get(ProtocolSystem.PASSWORD_FILE))
         .map(file -> file.fill(global))
         .filter(file -> !file.isEmpty())
-        .map(file -> file.startsWith("/") ? file : global.get("here") + "/" + file);
+        .map(file -> inFolder(file, global));
   }
 
   /**
    * The protocol's system with the options. An invalid one is reported with its place in the file.
    */
   SystemDefinition define(SystemProvider provider, Map<String, String> global) {
+    if (!isConfigurable()) {
+      return provider.define(Map.of());
+    }
     Map<String, String> values = new TreeMap<>();
     options.forEach((key, value) -> values.put(key, value.fill(global)));
     passwordFile(global).ifPresent(file -> values.put(ProtocolSystem.PASSWORD_FILE, file));
@@ -140,9 +177,7 @@ final class ClientChoice {
                 "the secret was removed from this copy: use the original description"));
     follows.ifPresent(word -> values.put(ProtocolSystem.FOLLOWS, word));
     try {
-      return provider instanceof ProtocolSystem own
-          ? HostedProtocol.define(own, values)
-          : provider.define(values);
+      return HostedProtocol.define((ProtocolSystem) provider, values);
     } catch (IllegalArgumentException wrong) {
       throw client.wrong(String.valueOf(wrong.getMessage()));
     }

@@ -40,6 +40,7 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
 
   private final Description description;
   private final @Nullable SystemDefinition protocol;
+  private final ClientSecurity security;
   private final NodeHooks hooks;
   private final StartHook started;
   private final ClientProgram program;
@@ -49,9 +50,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
   DescribedClients(
       Description description,
       @Nullable SystemDefinition protocol,
+      ClientSecurity security,
       ClientProgram program,
       NodeHooks hooks,
       StartHook started) {
+    this.security = security;
     this.started = started;
     this.description = description;
     this.protocol = protocol;
@@ -121,7 +124,7 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
       addresses.put(plan.name(), InetSocketAddress.createUnresolved(host, description.port));
     }
     SystemDefinition builtIn = protocol;
-    RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
+    RunningCluster cluster = new RunningCluster(addresses, security);
     if (builtIn != null && builtIn.clients() instanceof HostedProtocol clients) {
       // A server that is starting may not have its accounts yet.
       clients.locate(cluster);
@@ -214,6 +217,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
                   "bank", "claims.transactions is " + model + ", which lets the total change"));
     }
     return unsupported;
+  }
+
+  @Override
+  public boolean surveysServers() {
+    return protocol != null && protocol.clients().surveysServers();
   }
 
   @Override

@@ -103,13 +103,25 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   public Optional<Image> image(Map<String, String> given) {
     if (description.image.isPresent() || description.programs.isEmpty()) {
       return description.image.map(
-          image -> Image.existing(image.fill(description.placeholders.global(given))));
+          image -> Image.existing(inFolder(image.fill(description.placeholders.global(given)))));
     }
     List<Path> programs = new ArrayList<>(List.of(Path.of("/bin/sh")));
     programs.addAll(programs());
     Image built =
         new Image("assay-" + description.name, false, List.of(), List.of(), programs, List.of());
     return missing(given).isEmpty() ? Optional.of(built) : Optional.empty();
+  }
+
+  /** A path begins with a dot or a slash, which no image's name does. */
+  private String inFolder(String image) {
+    return image.startsWith(".")
+        ? description.placeholders.here().resolve(image).normalize().toString()
+        : image;
+  }
+
+  @Override
+  public boolean needsImage(Map<String, String> given) {
+    return description.command.isEmpty() && description.image.isPresent();
   }
 
   @Override

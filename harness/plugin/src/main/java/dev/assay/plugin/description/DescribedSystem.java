@@ -4,6 +4,7 @@ import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
@@ -26,12 +27,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol the built-in system that it names as client
  * @param builtIns finds the systems of its groups, or throws {@link IllegalArgumentException}
+ * @param connect the options of {@code --connect}
  */
 public record DescribedSystem(
     Description description,
     @Nullable SystemProvider protocol,
-    Function<String, SystemProvider> builtIns)
+    Function<String, SystemProvider> builtIns,
+    Map<String, String> connect)
     implements SystemProvider {
+  public DescribedSystem(
+      Description description,
+      @Nullable SystemProvider protocol,
+      Function<String, SystemProvider> builtIns) {
+    this(description, protocol, builtIns, Map.of());
+  }
+
+  public DescribedSystem connecting(Map<String, String> options) {
+    return new DescribedSystem(description, protocol, builtIns, options);
+  }
+
   /** The file in a run's folder that lists the calls of hooks. */
   public static final String HOOKS_LOG = "hooks.log";
 
@@ -58,7 +72,8 @@ public record DescribedSystem(
     ClientProgram program = new ClientProgram(description, Map.copyOf(settings));
     NodeHooks hooks = new NodeHooks(description);
     StartHook started = new StartHook(hooks, description.port);
-    var clients = new DescribedClients(description, builtIn, program, hooks, started);
+    ClientSecurity security = description.client.security(global, connect);
+    var clients = new DescribedClients(description, builtIn, security, program, hooks, started);
     StatusProbe status = builtIn == null ? null : builtIn.server().probe();
     NodeProbes probes = new NodeProbes(description, hooks, started, status, program);
     ServerDefinition server =
@@ -70,6 +85,7 @@ public record DescribedSystem(
     return new SystemDefinition(
         server
             .with(Abilities.VirtualTime.class, virtualTime(builtIn))
+            .with(Abilities.SharedLogin.class, Abilities.SharedLogin.when(!security.none()))
             .with(LeaseClaims.class, lease(builtIn, program)),
         clients,
         description.groups.stream()
@@ -94,6 +110,7 @@ public record DescribedSystem(
         .with(Abilities.CheckedFiles.class, Abilities.CheckedFiles.matching(checked))
         .with(Membership.class, description.changesMembers() ? hooks : null)
         .with(Abilities.Outage.class, hooks.has("outage") ? hooks : null)
+        .with(Abilities.UpgradeSteps.class, hooks.hasUpgradeSteps() ? hooks : null)
         .withActions(description.actions.stream().map(each -> each.runBy(hooks)).toList())
         .with(Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
         .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))

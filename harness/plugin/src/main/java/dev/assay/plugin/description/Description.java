@@ -11,6 +11,7 @@ import dev.assay.core.system.Claims.PowerLoss;
 import dev.assay.history.fault.ActionNames;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.history.fault.FaultNames;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -42,7 +43,9 @@ public final class Description {
       "version port command programs environment files settings lists hooks client claims image"
           + " arguments user bounds";
 
-  private static final String HOOKS = "init started outage ready leader state leave join members";
+  static final String UPGRADE_HOOKS = "before-upgrade after-upgrade before-rollback after-rollback";
+  private static final String HOOKS =
+      "init started outage ready leader state leave join members " + UPGRADE_HOOKS;
   private static final String RELATIVE_PATH = "(?!(.*/)?\\.\\.?(/|$))[\\w.-]+(/[\\w.-]+)*";
   private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INIT_TIMEOUT = Duration.ofSeconds(30);
@@ -97,6 +100,7 @@ public final class Description {
   private final DescribedSecrets secrets;
   private final Defaults defaults;
   private final boolean joinsAfterStart;
+  private final boolean rollsBack;
   private final YamlValue workloads;
 
   /** What the server guarantees. A {@code failover} of zero means none. */
@@ -173,8 +177,7 @@ public final class Description {
         ofCommands ? Template::literalScript : value -> Template.script(value, node.keySet());
     command = top.get("command").optional(script);
     image = top.get("image").optional(value -> Template.of(value, value.text(), global));
-    boolean startable = ofCommands || hasCommandOrSystem() || image.isPresent();
-    top.require(startable, "command, system or image is missing");
+    top.require(ofCommands || isStartable(), "command, system or image is missing");
     set = system.isPresent() ? settings(top, global) : Map.of();
     arguments = top.get("arguments").list(value -> Template.of(value, value.scalar(), node));
     top.get("arguments").require(arguments.isEmpty() || image.isPresent(), "needs the key image");
@@ -189,6 +192,7 @@ public final class Description {
     actions = DescribedAction.all(top.get("actions"), ofHooks);
     client = new ClientChoice(top, script, global);
     claims = claims(top.get("claims"));
+    rollsBack = top.get("claims").get("rollback").optional(YamlValue::bool).orElse(false);
     lease = DescribedLease.of(top);
     defaults = defaults(top.get("defaults"), groupNames);
     user = user(top);
@@ -200,6 +204,10 @@ public final class Description {
     nonVoters = top.get("non-voters").list(it -> it.text("n[1-9]", "a node's name, such as n4"));
     secrets = new DescribedSecrets(top, this);
     workloads = workloads(top.get("defaults").get("workloads"));
+  }
+
+  private boolean isStartable() {
+    return hasCommandOrSystem() || image.isPresent();
   }
 
   /** The values that the key {@code set} gives to a group's or a built-in system's settings. */
@@ -303,7 +311,11 @@ public final class Description {
     for (String hook : HOOKS.split(" ", -1)) {
       YamlValue value = all.get(hook);
       boolean change = hook.equals("leave") || hook.equals("join");
-      Set<String> known = (change ? Placeholders.withMember(node, node) : node).keySet();
+      Set<String> known =
+          new TreeSet<>((change ? Placeholders.withMember(node, node) : node).keySet());
+      if (hook.contains("-")) {
+        known.add(Parameters.REMAINING);
+      }
       Duration timeout =
           switch (hook) {
             case "init", "outage" -> INIT_TIMEOUT;
@@ -328,7 +340,7 @@ public final class Description {
             "registers transactions failover recovery keeps-data power-loss checked-files"
                 + " isolated-log-writes clock-drift file-system partial-partitions invariants"
                 + " restarts disk-wipe disk-rollback lease lease-clock loss-noticed-within"
-                + " handover");
+                + " handover rollback");
     boolean restarts = claims.get("restarts").optional(YamlValue::bool).orElse(true);
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     claims.get("restarts").require(restarts || !keepsData, "false needs keeps-data: false");
@@ -497,6 +509,14 @@ public final class Description {
             each.image.isPresent() || (each.command.isPresent() && !each.programs.isEmpty()));
   }
 
+  /** Whether some nodes run from a saved image, which no container engine has. */
+  public boolean hasImageFile() {
+    return servers()
+        .filter(each -> each.command.isEmpty())
+        .flatMap(each -> each.image.map(it -> it.fill(each.placeholders.global(Map.of()))).stream())
+        .anyMatch(image -> image.matches("[./].*"));
+  }
+
   private Stream<Description> servers() {
     return Stream.concat(
         Stream.of(this), groups.stream().flatMap(group -> group.description.stream()));
@@ -507,6 +527,11 @@ public final class Description {
     Map<String, List<String>> nodes = new LinkedHashMap<>();
     groups.forEach(group -> nodes.put(group.name, NodeGroups.names(group.name, group.nodes)));
     return nodes;
+  }
+
+  /** Whether it claims that upgraded nodes can return to the older version. */
+  public boolean claimsRollback() {
+    return rollsBack;
   }
 
   /** Whether the fault {@code membership} is possible. */

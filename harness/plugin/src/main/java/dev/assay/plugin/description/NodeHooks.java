@@ -3,6 +3,7 @@ package dev.assay.plugin.description;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.history.fault.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -14,9 +15,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Calls the hooks for the nodes of one run, and writes {@code hooks.log}. Thread-safe. */
-final class NodeHooks implements Membership, Abilities.Outage {
+final class NodeHooks implements Membership, Abilities.Outage, Abilities.UpgradeSteps {
   private static final int MOST_LINES = 10_000;
 
   final InitSecret secret = new InitSecret();
@@ -100,6 +102,20 @@ final class NodeHooks implements Membership, Abilities.Outage {
               .formatted(asked.name(), result.outcome()));
     }
     return members;
+  }
+
+  boolean hasUpgradeSteps() {
+    return Stream.of(Description.UPGRADE_HOOKS.split(" ")).anyMatch(this::has);
+  }
+
+  @Override
+  public void take(String step, NodePlan node, int remaining)
+      throws IOException, InterruptedException {
+    if (has(step)) {
+      Map<String, String> values = values(node);
+      values.put(Parameters.REMAINING, Integer.toString(remaining));
+      var _ = succeeded(node, call(hook(step), node, values));
+    }
   }
 
   @Override

@@ -268,7 +268,9 @@ public final class CrashPointReader {
             .findFirst()
             .orElse(0);
     List<Phase> phases = new ArrayList<>();
-    phases.add(new Phase(Phases.FIRST_START, -1, 0, main));
+    if (target.states().firstStarts()) {
+      phases.add(new Phase(Phases.FIRST_START, -1, 0, main));
+    }
     phases.add(new Phase(Phases.NORMAL, -1, main, times.getFirst()));
     for (int at = 0, taken = 0; at < trial.steps().size() && taken < steps.size(); at++) {
       String name = trial.phases().get(at);

@@ -65,7 +65,10 @@ public final class StartTrials implements Generator {
             .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
             .toList();
     List<FaultKind> stops = ways.stream().filter(kind -> !kind.cutsPeers()).toList();
-    if (stops.isEmpty() || target.minority() == 0 || failures >= MOST_FAILURES) {
+    if (stops.isEmpty()
+        || target.minority() == 0
+        || !target.states().firstStarts()
+        || failures >= MOST_FAILURES) {
       return null;
     }
     RandomGenerator random = seed.fork(started).random();

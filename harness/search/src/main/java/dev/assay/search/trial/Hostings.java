@@ -123,8 +123,9 @@ public record Hostings(Target usual, Target real) {
   public PastedCommand command() {
     RunSpec place = usual.place();
     RunSpec named = areTwo() ? place.withCluster(Backends.PROCESS.name()) : place;
+    boolean sized = !usual.scope().moreNodes() && place.own().compose().isEmpty();
     return RepeatCommand.system("explore", named)
-        .option("--nodes", place.nodes(), usual.scope().moreNodes() ? "" + place.nodes() : "")
+        .option("--nodes", place.nodes(), sized ? "" : "" + place.nodes())
         .option("--bug", place.bug())
         .settings(place.settings());
   }

@@ -18,10 +18,12 @@ import java.util.Set;
  * @param obstacle why it cannot; else empty
  * @param bareMajority whether the system claims to serve with only a majority of its nodes
  * @param blackouts whether all nodes may lose power at once, as they do in a crash state
+ * @param firstStarts whether faults may strike during the first start
  */
-public record StateSupport(String obstacle, boolean bareMajority, boolean blackouts) {
+public record StateSupport(
+    String obstacle, boolean bareMajority, boolean blackouts, boolean firstStarts) {
   public StateSupport(String obstacle, boolean bareMajority) {
-    this(obstacle, bareMajority, true);
+    this(obstacle, bareMajority, true, true);
   }
 
   /**
@@ -42,12 +44,15 @@ public record StateSupport(String obstacle, boolean bareMajority, boolean blacko
     } else if (Sharding.of(system).isPresent()
         || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
       obstacle = "the system has several groups of nodes";
+    } else if (system.server().hasSetUp()) {
+      obstacle = "the Compose file has a set-up, which a crash state would lack";
     } else if (workloads.stream().noneMatch(CRASH_STATES::suits)) {
       obstacle = "no workload of the search supports them";
     }
     return new StateSupport(
         obstacle,
         system.claims().failoverMillis() != 0,
-        system.claims().powerLoss() != Claims.PowerLoss.MINORITY);
+        system.claims().powerLoss() != Claims.PowerLoss.MINORITY,
+        !system.server().hasSetUp());
   }
 }

@@ -112,6 +112,7 @@ public record Target(
         place.nodes() < MORE_NODES
             && !lease().ofClient()
             && place.own().hosts().isEmpty()
+            && place.own().compose().isEmpty()
             && Descriptions.of(place.own()).flatMap(file -> file.defaults().nodes()).isEmpty();
     return with(kinds, scope.withMoreNodes(free));
   }

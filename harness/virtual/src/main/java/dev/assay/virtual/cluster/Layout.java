@@ -1,10 +1,10 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.cluster.node.PlannedNode;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.virtual.linux.DescriptionFolder;
+import dev.assay.virtual.linux.ImageRoot;
 import dev.assay.virtual.linux.Namespaces;
 import dev.assay.virtual.linux.RootFolder;
 import java.io.IOException;
@@ -30,6 +30,7 @@ public final class Layout {
 
   static final String SUBNET = "10.77.0.";
   static final int FIRST_HOST = 10;
+  static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
   final NodeJvms jvms;
   private final Path nodes;
@@ -58,12 +59,25 @@ public final class Layout {
     Map<String, String> all = new TreeMap<>();
     RunDescription.INHERITED.forEach(name -> all.compute(name, (_, _) -> System.getenv(name)));
     all.putAll(Map.of("HOME", "/tmp", "USER", HELPERS, "LANG", "C.UTF-8", "TZ", "UTC"));
-    // A compiler thread runs to its end at once, so the optimising compiler never pays off.
-    all.put("JAVA_TOOL_OPTIONS", String.join(" ", JvmFlags.of("quick", "sandboxed")));
-    all.put("PYTHONDONTWRITEBYTECODE", "1");
-    // Hides the processor's own random numbers, RDRAND and RDSEED.
-    all.put("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
+    all.putAll(forRepeatability());
     return all;
+  }
+
+  /** The variables that programs in images get too. */
+  static Map<String, String> forRepeatability() {
+    return Map.of(
+        JAVA_OPTIONS,
+        javaOptions(),
+        "PYTHONDONTWRITEBYTECODE",
+        "1",
+        // Hides the processor's own random numbers, RDRAND and RDSEED.
+        "OPENSSL_ia32cap",
+        "~0x4000000000000000:~0x40000");
+  }
+
+  /** A compiler thread runs to its end at once, so the optimising compiler never pays off. */
+  static String javaOptions() {
+    return String.join(" ", JvmFlags.of("quick", "sandboxed", "cryptography"));
   }
 
   static int ip(int host) {
@@ -78,6 +92,12 @@ public final class Layout {
         ? own
         : own.replaceAll(
             "(?<![\\w./-])" + Pattern.quote(here) + "(?![\\w.@+-])", DescriptionFolder.HERE);
+  }
+
+  Command fixed(Command command) {
+    Map<String, String> variables = new TreeMap<>(command.environment());
+    variables.replaceAll((_, value) -> fixed(value));
+    return new Command(command.words().stream().map(this::fixed).toList(), variables);
   }
 
   /**
@@ -121,8 +141,14 @@ public final class Layout {
     return files;
   }
 
-  /** {@code named} are the texts whose paths below {@code /tmp} the guests need. */
-  RootFolder root(List<PlannedNode> planned, List<String> named) throws IOException {
+  /**
+   * The guests' files.
+   *
+   * @param guests the names of all guests but the helpers', in the order of their addresses
+   * @param named the texts whose paths below {@code /tmp} the guests need
+   */
+  RootFolder root(List<String> guests, Map<String, GuestImage> images, List<String> named)
+      throws IOException {
     List<String> texts =
         Stream.concat(named.stream(), environment.values().stream())
             .map(text -> text.replace(nodes.toString(), ""))
@@ -131,7 +157,14 @@ public final class Layout {
     StringBuilder hosts =
         new StringBuilder(
             "127.0.0.1 localhost\n::1 localhost ip6-localhost\n" + SUBNET + "1 " + HELPERS + "\n");
-    planned.forEach(node -> hosts.append(node.plan().listenHost() + " " + node.name() + "\n"));
+    for (String guest : guests) {
+      GuestImage image = images.get(guest);
+      // A service may have the name of another node.
+      String names = image == null ? guest : String.join(" ", image.container.names());
+      hosts.append(SUBNET + (FIRST_HOST + guests.indexOf(guest) + 1) + " " + names + "\n");
+    }
+    Map<String, ImageRoot> roots = new TreeMap<>();
+    images.forEach((guest, image) -> roots.put(guest, image.root()));
     Map<String, String> files = new TreeMap<>();
     files.put("/etc/hosts", hosts.toString());
     files.put("/etc/resolv.conf", "nameserver 127.0.0.1\n");
@@ -146,6 +179,6 @@ public final class Layout {
                 file.get().resolveSibling("").toRealPath(),
                 new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8));
     return new RootFolder(
-        nodes, nodes.resolveSibling("tmp"), shared, files, description, jvms.archive());
+        nodes, nodes.resolveSibling("tmp"), shared, files, description, jvms.archive(), roots);
   }
 }

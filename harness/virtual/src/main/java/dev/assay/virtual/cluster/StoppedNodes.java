@@ -3,6 +3,7 @@ package dev.assay.virtual.cluster;
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.virtual.kernel.Guest;
+import dev.assay.virtual.linux.RootFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,11 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Saves the nodes of a run that has reached its stop: their data, and their processes. */
-record StoppedNodes(Path folder, UnaryOperator<String> realPath) {
+record StoppedNodes(Path folder, RootFolder root) {
   /** Returns lines for the user. */
   List<String> save(Guest guest, Path data) throws IOException {
     Path own = Files.createDirectories(folder.resolve(guest.name));
@@ -24,7 +24,7 @@ record StoppedNodes(Path folder, UnaryOperator<String> realPath) {
       lines.add("%s's data: %s".formatted(guest.name, own.resolve("data")));
     }
     guest
-        .writeCores(own, realPath)
+        .writeCores(own, path -> root.real(guest.name, path))
         .forEach((core, program) ->
             lines.add(
                 "%s's process: gdb %s %s"

@@ -44,11 +44,9 @@ public final class Support {
     try (Namespaces namespaces = new Namespaces(new Tracer())) {
       Path folder = Files.createTempDirectory("assay-virtual");
       try {
-        namespaces.open(
-            new RootFolder(folder, folder, Set.of(), Map.of(), null, null),
-            List.of("n"),
-            List.of());
-        var _ = namespaces.add("n");
+        var root = new RootFolder(folder, folder, Set.of(), Map.of(), null, null, Map.of());
+        namespaces.open(root, List.of("n"), List.of());
+        var _ = namespaces.add(root, "n", List.of());
         return "";
       } finally {
         RunFiles.delete(folder);

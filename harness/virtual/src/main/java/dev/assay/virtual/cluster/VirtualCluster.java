@@ -7,6 +7,7 @@ import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeFaults;
@@ -23,7 +24,9 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.Timing;
 import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
+import dev.assay.core.system.Container;
 import dev.assay.core.system.Topology;
 import dev.assay.virtual.kernel.EventTrace;
 import dev.assay.virtual.kernel.Fingerprint;
@@ -36,8 +39,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +49,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +69,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
   private final Kernel kernel;
   private final NodeDisks disks;
   private final ClientSites sites;
+  private Optional<Services> services = Optional.empty();
   private final Map<String, DirectDisk> direct = new TreeMap<>();
 
   /**
@@ -95,7 +100,12 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     List<PlannedNode> planned =
         PlannedNode.addressed(topology, parent, at -> Layout.SUBNET + (Layout.FIRST_HOST + at));
     Layout layout = new Layout(parent, setting.environment, setting.description, setting.jvms);
-    this.root = layout.root(planned, setting.named);
+    Map<String, GuestImage> images = images(planned, parent);
+    List<String> guests =
+        Stream.concat(planned.stream().map(PlannedNode::name), images.keySet().stream())
+            .distinct()
+            .toList();
+    this.root = layout.root(guests, images, setting.named);
     this.kernel =
         new Kernel(
             machine.timeline,
@@ -109,7 +119,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     this.disks =
         NodeDisks.direct(setting.planned, planned.stream().map(PlannedNode::plan).toList(), direct);
     try {
-      Guest helpers = addGuests(planned, layout, setting.planned);
+      Guest helpers = addGuests(planned, guests, images, layout, setting);
       this.sites =
           new ClientSites(
               helpers, kernel.network, name -> node(name).address(), setting.seed.fork("clients"));
@@ -135,12 +145,32 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     return nodes.values().stream().anyMatch(node -> statusPort(node.address()) == dialled.port());
   }
 
-  /** Returns the guest that runs the clients. */
-  private Guest addGuests(List<PlannedNode> planned, Layout layout, Set<ActionKind> actions)
+  /** By guest: those of the nodes that need one, and then those of the other services. */
+  private static Map<String, GuestImage> images(List<PlannedNode> planned, Path parent)
       throws IOException {
-    List<String> names = new ArrayList<>(List.of(Layout.HELPERS));
-    planned.forEach(node -> names.add(node.name()));
-    kernel.open(names);
+    Map<String, Container> containers = new LinkedHashMap<>();
+    for (PlannedNode node : planned) {
+      node.server().container(node.plan()).ifPresent(it -> containers.put(node.name(), it));
+    }
+    planned.getFirst().server().ability(Abilities.Deployment.class).stream()
+        .flatMap(it -> it.others().stream())
+        .forEach(it -> containers.put("service-" + it.service(), it));
+    Map<String, GuestImage> images = new LinkedHashMap<>();
+    for (Map.Entry<String, Container> each : containers.entrySet()) {
+      images.put(each.getKey(), new GuestImage(each.getValue(), each.getKey(), parent));
+    }
+    return images;
+  }
+
+  /** Returns the guest that runs the clients. */
+  private Guest addGuests(
+      List<PlannedNode> planned,
+      List<String> guests,
+      Map<String, GuestImage> images,
+      Layout layout,
+      Setting setting)
+      throws IOException {
+    kernel.open(Stream.concat(Stream.of(Layout.HELPERS), guests.stream()).toList());
     kernel.onHalt(this::halted);
     direct.forEach((name, disk) -> kernel.mount(RootFolder.NODES + "/" + name + "/data", disk));
     Guest helpers =
@@ -149,16 +179,37 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     machine.support(
         root.temporary().resolve(Layout.HELPERS).resolve("tmp"),
         reason -> halted(new Kernel.Halt(helpers, reason)));
-    var shared = new VirtualNode.Shared(machine, kernel, layout, actions, root, this::tell);
-    for (PlannedNode each : planned) {
-      int ip = Layout.ip(Layout.FIRST_HOST + nodes.size() + 1);
-      Guest guest = kernel.add(each.name(), ip, Bounds.of(each.server()));
-      VirtualNode node = new VirtualNode(each, guest, direct.get(each.name()), shared);
-      nodes.put(each.name(), node);
-      helpers.host.forward(clientPort(node.address()), node.address(), FaultAction.CLIENTS);
-      helpers.host.forward(statusPort(node.address()), node.address(), Layout.HELPERS);
+    var shared = new VirtualNode.Shared(machine, kernel, layout, setting.planned, root, this::tell);
+    Services deployed = new Services(shared, setting.runFolder.resolve("services"));
+    for (int at = 0; at < guests.size(); at++) {
+      String name = guests.get(at);
+      PlannedNode plan = planned.get(at < planned.size() ? at : 0);
+      Guest guest =
+          kernel.add(name, Layout.ip(Layout.FIRST_HOST + at + 1), Bounds.of(plan.server()));
+      GuestImage image = images.get(name);
+      if (at < planned.size()) {
+        VirtualNode node = new VirtualNode(plan, guest, direct.get(name), image, shared);
+        nodes.put(name, node);
+        helpers.host.forward(clientPort(node.address()), node.address(), FaultAction.CLIENTS);
+        helpers.host.forward(statusPort(node.address()), node.address(), Layout.HELPERS);
+      }
+      if (image != null) {
+        image.introduce(guest);
+        deployed.add(image, guest, nodes.get(name));
+      }
     }
+    services = Optional.of(deployed).filter(_ -> planned.getFirst().server().hasSetUp());
     return helpers;
+  }
+
+  /** A deployment with a set-up has neither faults during its start, nor crash states. */
+  @Override
+  protected void startAll(List<FaultyNode> group) throws IOException, InterruptedException {
+    if (services.isPresent()) {
+      services.get().start();
+    } else {
+      super.startAll(group);
+    }
   }
 
   /** Passes on a node's name after each write to its log. */
@@ -216,7 +267,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
 
   /** At this time, saves the nodes in a folder, tells the user where they are, and ends the run. */
   public void stopAt(long nanos, Path folder, Consumer<String> notice) {
-    StoppedNodes saved = new StoppedNodes(folder, root::real);
+    StoppedNodes saved = new StoppedNodes(folder, root);
     String reason =
         String.format(
             Locale.ROOT, "The replay stopped at %.6f s, as --stop-at asked.", nanos / 1e9);

@@ -11,22 +11,17 @@ import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.proc.ProcessState;
-import dev.assay.core.run.OutputException;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.Bounds;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
-import dev.assay.virtual.io.Pipe;
-import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.kernel.Guest;
 import dev.assay.virtual.kernel.Job;
 import dev.assay.virtual.kernel.Kernel;
 import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.net.Address;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,14 +41,13 @@ final class VirtualNode implements FaultyNode {
   final Guest guest;
   private final PlannedNode node;
   private final Shared shared;
+  private final @Nullable GuestImage image;
   private final @Nullable DirectDisk disk;
   private final Excuses excuses = new Excuses();
   private final AssertionFile assertions;
   private final ExitEvents exits;
   private NodePlan version;
   private @Nullable Hosted life;
-
-  private long logged;
 
   /** Gets the node's name after each write to its log. */
   Consumer<String> onOutput = _ -> {};
@@ -67,7 +61,13 @@ final class VirtualNode implements FaultyNode {
       RootFolder root,
       Consumer<NodeEvent> events) {}
 
-  VirtualNode(PlannedNode node, Guest guest, @Nullable DirectDisk disk, Shared shared) {
+  VirtualNode(
+      PlannedNode node,
+      Guest guest,
+      @Nullable DirectDisk disk,
+      @Nullable GuestImage image,
+      Shared shared) {
+    this.image = image;
     this.node = node;
     this.guest = guest;
     this.disk = disk;
@@ -155,35 +155,6 @@ final class VirtualNode implements FaultyNode {
     }
   }
 
-  /** The standard output and error of a server. */
-  private final class Log extends VirtualFile {
-    private final OutputStream out = new FileOutputStream(log().toFile(), true);
-
-    Log() throws IOException {}
-
-    @Override
-    public int readiness() {
-      return OUT;
-    }
-
-    @Override
-    public int write(byte[] bytes) {
-      shared.kernel.observation.logged(guest, bytes);
-      logged += bytes.length;
-      if (logged > guest.limit(Bounds.Resource.LOG)) {
-        shared.kernel.overrun(guest, Bounds.Resource.LOG);
-      }
-      OutputException.unlessWritten(log(), () -> out.write(bytes));
-      onOutput.accept(name());
-      return bytes.length;
-    }
-
-    @Override
-    protected void onClose() {
-      OutputException.unlessWritten(log(), out::close);
-    }
-  }
-
   Path data() {
     return version.folder().resolve(NodeDisk.DATA);
   }
@@ -234,12 +205,9 @@ final class VirtualNode implements FaultyNode {
     guest.powerOn();
     shared.kernel.trace.starting(guest, data());
     Command command = configure();
-    Pipe input = new Pipe();
-    input.writer.close();
-    Log log = new Log();
-    String folder = RootFolder.NODES + "/" + name();
-    Hosted started =
-        new Hosted(shared.machine.start(guest, command, folder, List.of(input.reader, log, log)));
+    GuestLog log = new GuestLog(shared.kernel, guest, log(), () -> onOutput.accept(name()));
+    String folder = image == null ? RootFolder.NODES + "/" + name() : image.folder();
+    Hosted started = new Hosted(shared.machine.start(guest, command, folder, log.streams()));
     life = started;
     shared.events.accept(new NodeEvent(name(), "started", true, "pid " + started.pid()));
     return started;
@@ -247,7 +215,10 @@ final class VirtualNode implements FaultyNode {
 
   private Command configure() throws IOException {
     WrittenFiles files = new WrittenFiles(version.folder());
-    Command command = server().launcher().command(version);
+    Command command = launched();
+    if (image != null) {
+      image.prepare(shared.root.temporary().resolve(name()));
+    }
     List<Path> written = files.fix(shared.layout);
     if (disk != null) {
       disk.adopt(written);
@@ -257,8 +228,17 @@ final class VirtualNode implements FaultyNode {
     Map<String, String> variables =
         AssertionFile.environment(version.folder(), command.environment());
     variables.put("ASSAY_NODE", name());
+    if (image != null) {
+      return image.command(shared.layout.fixed(new Command(command.words(), variables)));
+    }
     shared.layout.jvms.addTo(variables, name());
     return shared.layout.hosted(command.words(), variables);
+  }
+
+  private Command launched() {
+    return image == null || server().ability(Abilities.Deployment.class).isPresent()
+        ? server().launcher().command(version)
+        : server().ability(Abilities.Containers.class).orElseThrow().commandInImage(version);
   }
 
   @Override
@@ -272,8 +252,8 @@ final class VirtualNode implements FaultyNode {
   }
 
   @Override
-  public void upgrade() {
-    version = node.plan();
+  public void useVersion(boolean older) {
+    version = older ? node.first(shared.planned) : node.plan();
   }
 
   /** Does nothing, since every start reads the plan afresh. */

@@ -134,6 +134,9 @@ final class AttributeCalls {
 
   /** The guest's user and group are the only ones in its namespace, and it has no privileges. */
   private static long setOwner(Call call, Place place, int userAt) {
+    if (call.guest.hasImage && place.found() != null) {
+      return 0;
+    }
     for (int id : new int[] {call.intArg(userAt), call.intArg(userAt + 1)}) {
       if (id != -1 && id != Namespaces.USER && place.found() != null) {
         return call.refuse("tried to give a file to another user or group", Errno.EPERM);

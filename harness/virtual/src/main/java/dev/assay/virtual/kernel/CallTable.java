@@ -63,6 +63,7 @@ final class CallTable {
     MessageCalls.addTo(this);
     SystemVCalls.addTo(this);
     PrivilegedCalls.addTo(this);
+    UserCalls.addTo(this);
     PollCalls.addTo(this);
     OpenCalls.addTo(this);
     PathCalls.addTo(this);

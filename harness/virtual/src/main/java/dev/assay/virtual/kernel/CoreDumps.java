@@ -77,11 +77,13 @@ public final class CoreDumps {
             .map(each -> each.tid)
             .distinct()
             .toList();
-    CoreFile core = new CoreFile(kernel.tracer, threads, kernel.root::real);
+    CoreFile core =
+        new CoreFile(kernel.tracer, threads, path -> kernel.root.real(process.guest.name, path));
     Path file = kernel.root.temporary().resolve(process.guest.name + ".core");
     Files.deleteIfExists(file);
     core.write(file, mostBytes);
-    return new CoreStack.Dump(signal, file, kernel.root.real(process.program()), core::moduleAt);
+    return new CoreStack.Dump(
+        signal, file, kernel.root.real(process.guest.name, process.program()), core::moduleAt);
   }
 
   /** Moves a core file to where the run keeps it, unless it has one. Returns whether it did. */

@@ -7,8 +7,10 @@ import dev.assay.core.system.Bounds;
 import dev.assay.virtual.io.Pipe;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.CoreFile;
+import dev.assay.virtual.linux.Namespaces;
 import dev.assay.virtual.linux.Nursery;
 import dev.assay.virtual.linux.ProcStatus;
+import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Template;
 import dev.assay.virtual.net.NetHost;
 import java.io.IOException;
@@ -66,6 +68,14 @@ public final class Guest {
   /** The thread that has the processor, if any. */
   @Nullable GuestThread running;
 
+  /** Whether its root is an image, all of whose files it can change. */
+  final boolean hasImage;
+
+  /** The ids with which its programs start. */
+  int user = Namespaces.USER;
+
+  int group = Namespaces.USER;
+  String hostName;
   long busyNanos;
   boolean scheduled;
   private final Map<Pipe, Integer> pipeNumbers = new WeakHashMap<>();
@@ -82,6 +92,8 @@ public final class Guest {
   Guest(Kernel kernel, String name, Nursery nursery, NetHost host, Bounds bounds, Seed seed) {
     this.kernel = kernel;
     this.name = name;
+    this.hostName = name;
+    this.hasImage = kernel.root.images().containsKey(name);
     this.nursery = nursery;
     this.host = host;
     this.bounds = bounds;
@@ -89,6 +101,22 @@ public final class Guest {
     this.clock = new GuestClock(kernel.timeline, kernel.epochNanos, this::clockChanged);
     this.choices = seed.fork("threads").random();
     this.entropy = seed.fork("entropy").random();
+  }
+
+  /** Sets what the programs of an image see of themselves. */
+  public void appearAs(String host, int imagesUser, int imagesGroup) {
+    hostName = host;
+    user = imagesUser;
+    group = imagesGroup;
+  }
+
+  /** The real path of a file of its image; any other path as it is. */
+  String inImage(String path) {
+    boolean own =
+        !hasImage
+            || path.startsWith(RootFolder.NODES + "/")
+            || path.startsWith(RootFolder.OWN + "/");
+    return own ? path : kernel.root.real(name, path);
   }
 
   /** A clock for one of its programs, with faults of its own. */
@@ -218,6 +246,11 @@ public final class Guest {
     GuestProcess process =
         new GuestProcess(
             job, kept == null ? execute(command, folder) : copy(kept.template()), null);
+    if (hasImage) {
+      // Any other program begins with a shell or env, whose execve does this.
+      kernel.trace.executed(inImage(process.program()));
+      Instructions.loads(process, "/proc/" + process.pid + "/exe");
+    }
     process.mayDraw = kept != null && kept.mayDraw();
     job.startup = helper ? new TemplatePoint(command, process, streams) : null;
     for (int descriptor = 0; descriptor < streams.size(); descriptor++) {

@@ -155,7 +155,7 @@ final class GuestPaths {
     }
 
     private boolean looksAt(String path) {
-      return isWritable(path) || (everywhere && !isInAny(path, SPECIAL));
+      return isWritable(call.guest, path) || (everywhere && !isInAny(path, SPECIAL));
     }
 
     private void enter(String name, boolean follows) {
@@ -255,8 +255,8 @@ final class GuestPaths {
     return false;
   }
 
-  static boolean isWritable(String path) {
-    return isInAny(path, WRITABLE);
+  static boolean isWritable(Guest guest, String path) {
+    return isInAny(path, WRITABLE) || (guest.hasImage && !isInAny(path, SPECIAL));
   }
 
   static @Nullable OnDisk onDisk(Call call, String path) {

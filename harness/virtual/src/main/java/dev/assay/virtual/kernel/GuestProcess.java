@@ -52,6 +52,11 @@ final class GuestProcess {
 
   long childrenNanos;
   long childExits;
+
+  /** Its ids in an image; see {@link UserCalls}. */
+  int user;
+
+  int group;
   int signalAtParentsExit;
 
   /** Adds a process, whose main thread is stopped, to its job and guest. */
@@ -60,6 +65,8 @@ final class GuestProcess {
     this.guest = job.guest;
     this.pid = pid;
     this.parent = parent;
+    this.user = parent == null ? guest.user : parent.user;
+    this.group = parent == null ? guest.group : parent.group;
     this.descriptors = parent == null ? new Descriptors() : parent.descriptors.copy();
     this.hasSharedMemory = parent != null && parent.hasSharedMemory;
     this.innerPid = new GuestThread(this, pid).innerTid;

@@ -9,6 +9,7 @@ import dev.assay.virtual.linux.Namespaces;
 import dev.assay.virtual.linux.Nursery;
 import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Stop;
+import dev.assay.virtual.linux.Sys;
 import dev.assay.virtual.linux.Tracer;
 import dev.assay.virtual.net.Network;
 import dev.assay.virtual.time.Fibers;
@@ -114,7 +115,7 @@ public final class Kernel implements AutoCloseable {
 
   /** The first guest is the one that runs client programs and hooks. */
   public Guest add(String name, int ip, Bounds bounds) throws IOException {
-    Nursery nursery = namespaces.add(name);
+    Nursery nursery = namespaces.add(root, name, Sys.numbers(UserCalls.NAMES));
     Guest guest = new Guest(this, name, nursery, network.add(name, ip), bounds, seed.fork(name));
     guest.host.isHarness = guests.isEmpty();
     guests.add(guest);

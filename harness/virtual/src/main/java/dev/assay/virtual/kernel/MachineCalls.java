@@ -143,7 +143,7 @@ final class MachineCalls {
   }
 
   private static long names(Call call) {
-    List<String> names = List.of("Linux", call.guest.name, RELEASE, "#1", "x86_64", "(none)");
+    List<String> names = List.of("Linux", call.guest.hostName, RELEASE, "#1", "x86_64", "(none)");
     ByteBuffer all = Bytes.buffer(names.size() * NAME_BYTES);
     for (int i = 0; i < names.size(); i++) {
       all.put(i * NAME_BYTES, Bytes.ofText(names.get(i)));

@@ -158,7 +158,7 @@ final class MappingCalls {
       }
     }
     RealStat real = area.shared && area.writable ? GuestPaths.stat(call.guest, area.path) : null;
-    if (real != null && GuestPaths.isWritable(area.path)) {
+    if (real != null && GuestPaths.isWritable(call.guest, area.path)) {
       FileChanges.touch(call.guest, call.kernel.files.table.keep(real), true);
     }
   }

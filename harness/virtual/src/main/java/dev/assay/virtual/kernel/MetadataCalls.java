@@ -77,6 +77,9 @@ final class MetadataCalls {
     FileState file = call.kernel.files.table.of(real);
     FileStatus status = file.status;
     stat.putLong(0, DEVICE).putLong(INODE_AT, status.number).putLong(LINKS_AT, links(file, real));
+    if (call.guest.hasImage) {
+      stat.putInt(USER_AT, call.process.user).putInt(USER_AT + Integer.BYTES, call.process.group);
+    }
     long size = file.isFolder ? BLOCK_BYTES : real.size();
     stat.putLong(SIZE_AT, size).putLong(BLOCK_SIZE_AT, BLOCK_BYTES);
     stat.putLong(SECTORS_AT, Math.ceilDiv(size, BLOCK_BYTES) * SECTORS_PER_BLOCK);

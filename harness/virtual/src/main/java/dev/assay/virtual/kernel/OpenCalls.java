@@ -77,12 +77,12 @@ final class OpenCalls {
       return special;
     }
     if (!changes()) {
-      call.kernel.trace.opened(path);
+      call.kernel.trace.opened(call.guest.inImage(path));
       if (path.contains(".so")) {
         Instructions.loads(call.process, GuestPaths.real(call.guest, path));
       }
     }
-    if (!GuestPaths.isWritable(path)) {
+    if (!GuestPaths.isWritable(call.guest, path)) {
       return changes() || has(SLOW) ? GuestPaths.writable(path, execute(0)) : Call.PASS;
     }
     RealStat found = place.found();

@@ -7,6 +7,7 @@ import dev.assay.virtual.linux.Stop;
 import dev.assay.virtual.linux.Tracer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The beginning and the end of processes and threads. */
 final class ProcessCalls {
@@ -75,18 +76,21 @@ final class ProcessCalls {
 
   private static long execute(Call call) {
     GuestProcess process = call.process;
-    if (process.threads.size() > 1) {
-      throw CallTable.unsupported(call, " while it had several threads");
+    if (call.thread.tid != process.pid) {
+      throw CallTable.unsupported(call, " on another thread than its first");
     }
     Tracer tracer = call.kernel.tracer;
-    if (tracer.step(process.pid).atCall()) {
+    List<GuestThread> others =
+        process.threads.stream().filter(it -> it.tid != process.pid).toList();
+    if (tracer.stepEnding(process.pid, others.stream().map(it -> it.tid).toList()).atCall()) {
       return Call.PASS;
     }
+    others.forEach(GuestThread::remove);
     var _ = tracer.step(process.pid);
     call.guest.nursery.prepare(process.pid, call.guest.randomBytes(16));
     process.descriptors.closeIf(
         descriptor -> !Files.isSymbolicLink(Path.of("/proc/" + process.pid + "/fd/" + descriptor)));
-    call.kernel.trace.executed(process.program());
+    call.kernel.trace.executed(call.guest.inImage(process.program()));
     if (process.job.startup != null) {
       process.job.startup.executed(process);
     }
@@ -94,17 +98,22 @@ final class ProcessCalls {
     process.mayDraw = false;
     call.thread.trapsCpuid = false;
     Instructions.loads(process, "/proc/" + process.pid + "/exe");
+    cancelTimers(process);
+    process.independent = true;
+    if (process.parent != null) {
+      process.parent.threads.forEach(GuestThread::wake);
+    }
+    return Call.PASS;
+  }
+
+  /** Those of {@code setitimer}, whose ids are negative, outlast an {@code execve}. */
+  private static void cancelTimers(GuestProcess process) {
     process.timers.forEach((id, timer) -> {
       if (id >= 0) {
         timer.cancel();
       }
     });
     process.timers.keySet().removeIf(id -> id >= 0);
-    process.independent = true;
-    if (process.parent != null) {
-      process.parent.threads.forEach(GuestThread::wake);
-    }
-    return Call.PASS;
   }
 
   private static long setExitFutex(Call call) {

@@ -54,7 +54,9 @@ final class SpecialFiles {
 
   /** Returns the handler's result, or {@link #ORDINARY}. The path is absolute. */
   static long open(Call call, String path, int flags) {
-    if (path.startsWith("/etc/") && call.kernel.root.fixed().containsKey(path)) {
+    boolean ofImage =
+        call.guest.hasImage && (path.equals("/etc/passwd") || path.equals("/etc/group"));
+    if (path.startsWith("/etc/") && call.kernel.root.fixed().containsKey(path) && !ofImage) {
       Errno.require((flags & WRITING) == 0, Errno.EACCES);
       return openAs(call, RootFolder.FIXED + path, flags & CLOSING);
     }

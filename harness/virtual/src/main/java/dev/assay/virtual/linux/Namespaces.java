@@ -28,6 +28,7 @@ public final class Namespaces implements AutoCloseable {
   private final List<Integer> pids = new ArrayList<>();
   private final List<ClockPage> pages = new ArrayList<>();
   private @Nullable Puppet root;
+  private List<Integer> passing = List.of();
 
   public Namespaces(Tracer tracer) {
     this.tracer = tracer;
@@ -39,6 +40,7 @@ public final class Namespaces implements AutoCloseable {
     pids.add(Native.spawn("sleep", "60"));
     Puppet first = Puppet.seize(tracer, pids.getFirst());
     root = first;
+    passing = harmless;
     first.call("unshare", NEW_USER_AND_MOUNTS);
     Path own = Path.of("/proc/" + first.pid);
     Files.writeString(own.resolve("setgroups"), "deny");
@@ -50,9 +52,14 @@ public final class Namespaces implements AutoCloseable {
     // PR_SET_NO_NEW_PRIVS, and PR_SET_TSC with PR_TSC_SIGSEGV.
     first.call("prctl", 38, 1);
     first.call("prctl", 26, 2);
+    stopAtAllBut(first, harmless);
+  }
+
+  /** A later filter can only add stops. */
+  private static void stopAtAllBut(Puppet process, List<Integer> harmless) throws IOException {
     byte[] filter = SeccompFilter.stoppingAtAllBut(harmless);
     // SECCOMP_SET_MODE_FILTER, without the slow mitigations that it would switch on.
-    first.call("seccomp", 1, 4, Bytes.ofLongs(filter.length / 8, first.put(filter)));
+    process.call("seccomp", 1, 4, Bytes.ofLongs(filter.length / 8, process.put(filter)));
   }
 
   private static long ownId(String call) {
@@ -72,10 +79,14 @@ public final class Namespaces implements AutoCloseable {
     var _ = process.attempt("setrlimit", 4, Bytes.ofLongs(1, 1));
   }
 
-  /** Creates the namespaces of one guest. */
-  public Nursery add(String guest) throws IOException {
+  /** Creates the namespaces of one guest. One with an image also stops at {@code ofUsers}. */
+  public Nursery add(RootFolder folder, String guest, List<Integer> ofUsers) throws IOException {
     Puppet init = Objects.requireNonNull(root).fork(NEW_PIDS_MOUNTS_NETWORK_AND_IPC);
     pids.add(init.pid);
+    folder.specialize(init, guest);
+    if (folder.images().containsKey(guest)) {
+      stopAtAllBut(init, passing.stream().filter(it -> !ofUsers.contains(it)).toList());
+    }
     Nursery nursery = new Nursery(tracer, init, guest);
     pages.add(nursery.clock());
     return nursery;

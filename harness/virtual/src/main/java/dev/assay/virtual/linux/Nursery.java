@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Starts the programs of one guest. Its own process has pid 1 in the guest's namespaces, adopts
@@ -28,7 +29,6 @@ public final class Nursery {
   Nursery(Tracer tracer, Puppet init, String guest) throws IOException {
     this.tracer = tracer;
     this.init = init;
-    RootFolder.specialize(init, guest);
     // Ignoring the signal makes the kernel reap the children.
     init.call("rt_sigaction", SIGCHLD, Bytes.ofLongs(1, 0, 0, 0), 0, 8);
     // The standard streams are emulated; these pipes only occupy their numbers.
@@ -71,13 +71,29 @@ public final class Nursery {
       child.call("chdir", folder);
       List<String> variables = new ArrayList<>();
       new TreeMap<>(environment).forEach((name, value) -> variables.add(name + "=" + value));
-      child.call("execve", words.getFirst(), list(child, words), list(child, variables));
-      return child.pid;
+      String program = words.getFirst();
+      long error = 0;
+      for (String file : candidates(program, environment.getOrDefault("PATH", ""))) {
+        long result = child.attempt("execve", file, list(child, words), list(child, variables));
+        if (result >= 0) {
+          return child.pid;
+        }
+        error = error == 0 || result != -Errno.ENOENT ? -result : error;
+      }
+      throw new IOException(
+          "cannot execute %s: %s"
+              .formatted(program, error == Errno.ENOENT ? "no such file" : "errno " + error));
     } catch (IOException e) {
       Native.kill(child.pid, 9);
       var _ = tracer.reap(child.pid);
       throw e;
     }
+  }
+
+  private static List<String> candidates(String program, String path) {
+    return program.contains("/")
+        ? List.of(program)
+        : Stream.of(path.split(":", -1)).map(folder -> folder + "/" + program).toList();
   }
 
   private static byte[] list(Puppet process, List<String> texts) throws IOException {

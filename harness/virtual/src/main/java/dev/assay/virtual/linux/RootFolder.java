@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     read-only
  * @param fixed the content of the files that replace the machine's, by their paths
  * @param archive the real path of the file {@link #ARCHIVE}
+ * @param images the roots of the guests that see an image instead of the machine's folders
  */
 public record RootFolder(
     Path nodes,
@@ -28,7 +29,8 @@ public record RootFolder(
     Set<Path> shared,
     Map<String, String> fixed,
     @Nullable DescriptionFolder description,
-    @Nullable Path archive) {
+    @Nullable Path archive,
+    Map<String, ImageRoot> images) {
   public static final String NODES = "/assay";
 
   public static final Path TMP = Path.of("/tmp");
@@ -84,21 +86,30 @@ public record RootFolder(
       Files.writeString(path, file.getValue());
     }
     for (String guest : guests) {
-      String own = OWN + "/" + guest;
-      for (String name : List.of("tmp", "shm", "run")) {
-        Path real = Files.createDirectories(temporary.resolve(guest).resolve(name));
-        bind(process, real.toRealPath(), own + "/" + name);
-      }
-      prepareMemory(guest);
-      for (Path entry : sharedIn(TMP)) {
-        share(process, entry, own + entry);
-      }
+      addFolders(process, guest);
     }
     Files.createDirectories(process.path(SHARED + MEMORY));
     for (Path entry : sharedIn(MEMORY)) {
       share(process, entry, SHARED + entry);
     }
     process.call("umount2", OLD, 2);
+  }
+
+  private void addFolders(Puppet process, String guest) throws IOException {
+    String own = OWN + "/" + guest;
+    for (String name : List.of("tmp", "shm", "run")) {
+      Path real = Files.createDirectories(temporary.resolve(guest).resolve(name));
+      bind(process, real.toRealPath(), own + "/" + name);
+    }
+    prepareMemory(guest);
+    ImageRoot image = images.get(guest);
+    if (image != null) {
+      image.share(process, guest);
+      return;
+    }
+    for (Path entry : sharedIn(TMP)) {
+      share(process, entry, own + entry);
+    }
   }
 
   private void addFilesOfRun(Puppet process) throws IOException {
@@ -137,9 +148,12 @@ public record RootFolder(
    */
   private void prepareRun(String guest) throws IOException {
     Path run = temporary.resolve(guest).resolve("run");
-    try (Stream<Path> entries = Files.isDirectory(RUN) ? Files.list(RUN) : Stream.empty()) {
+    ImageRoot image = images.get(guest);
+    Path usual = image == null ? RUN : image.files().resolve("run");
+    boolean there = Files.isDirectory(usual) && (image == null || !Files.isSymbolicLink(usual));
+    try (Stream<Path> entries = there ? Files.list(usual) : Stream.empty()) {
       for (Path each : entries.limit(MOST_RUN_ENTRIES).toList()) {
-        Path own = run.resolve(RUN.relativize(each));
+        Path own = run.resolve(usual.relativize(each));
         if (Files.isSymbolicLink(each)) {
           Files.createSymbolicLink(own, Files.readSymbolicLink(each));
         } else if (Files.isDirectory(each)) {
@@ -159,9 +173,17 @@ public record RootFolder(
         : description.real().resolve(DescriptionFolder.relative(path)).normalize().toString();
   }
 
+  /** The same for one guest, whose programs and libraries may be those of an image. */
+  public String real(String guest, String path) {
+    ImageRoot image = images.get(guest);
+    return image == null || path.startsWith(NODES + "/") || path.startsWith(OWN + "/")
+        ? real(path)
+        : image.files() + path;
+  }
+
   /** The same for a file that a guest has written, which may be in its own {@code /tmp}. */
   public String written(String guest, String path) {
-    return path.startsWith("/tmp/") ? temporary.resolve(guest) + path : real(path);
+    return path.startsWith("/tmp/") ? temporary.resolve(guest) + path : real(guest, path);
   }
 
   private static void addDevices(Puppet process) throws IOException {
@@ -200,11 +222,15 @@ public record RootFolder(
   }
 
   /** Gives a process with new mount and PID namespaces the folders of one guest. */
-  static void specialize(Puppet init, String guest) throws IOException {
+  void specialize(Puppet init, String guest) throws IOException {
     init.call("mount", "proc", WRITABLE_PROC, "proc", ONLY_DATA, "subset=pid");
     init.call("mount", "proc", "/proc", "proc", ONLY_DATA | READ_ONLY, 0);
     init.call("mount", OWN + "/" + guest + "/run", "/run", 0, BIND_TREE, 0);
     init.call("mount", OWN + "/" + guest + "/tmp", "/tmp", 0, BIND_TREE, 0);
     init.call("mount", OWN + "/" + guest + "/shm", "/dev/shm", 0, BIND_TREE, 0);
+    ImageRoot image = images.get(guest);
+    if (image != null) {
+      image.enter(init, guest);
+    }
   }
 }

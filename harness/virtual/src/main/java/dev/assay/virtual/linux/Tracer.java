@@ -8,7 +8,10 @@ import dev.assay.cluster.disk.FileNames;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,9 @@ public final class Tracer {
 
   private static final long BREAKPOINT = 0xcc;
   private static final int ALL_THREADS = 0x40000000;
+  private static final int NO_HANG = 1;
+  private static final long POLL_NANOS = 100_000;
+  private static final int MOST_POLLS = 100_000;
   private static final int PAGE = 4_096;
 
   private final Arena arena = Arena.ofAuto();
@@ -305,5 +311,37 @@ public final class Tracer {
       at += part.length;
     }
     throw new Errno(Errno.ENAMETOOLONG);
+  }
+
+  /**
+   * Like {@link #step} for an {@code execve}. If that succeeds, it kills the process's other
+   * threads, and waits until they are reaped.
+   */
+  public Stop stepEnding(int tid, List<Integer> others) {
+    request(TO_CALL, tid, 0, 0);
+    List<Integer> left = new ArrayList<>(others);
+    for (int polls = 0; !left.isEmpty(); polls++) {
+      Stop own = poll(tid);
+      if (own != null) {
+        return own;
+      }
+      if (polls == MOST_POLLS) {
+        throw new LostException("an execve did not end its process's threads");
+      }
+      for (int other : List.copyOf(left)) {
+        Stop dying = poll(other);
+        if (dying != null) {
+          var _ = dying.ended() ? dying : reap(other);
+          left.remove(Integer.valueOf(other));
+        }
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return await(tid);
+  }
+
+  private @Nullable Stop poll(int tid) {
+    long found = Native.call(WAIT, tid, small.address(), ALL_THREADS | NO_HANG, 0);
+    return found > 0 ? new Stop(small.get(JAVA_INT, 0)) : null;
   }
 }

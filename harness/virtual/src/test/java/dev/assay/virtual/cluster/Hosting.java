@@ -100,7 +100,7 @@ final class Hosting {
   private Result run(VirtualMachine machine, Path nodes, String script) throws IOException {
     Layout layout = new Layout(nodes, Layout.environment(), Optional.empty());
     Fingerprint fingerprint = new Fingerprint(expected);
-    RootFolder root = layout.root(List.of(), List.of(script));
+    RootFolder root = layout.root(List.of(), Map.of(), List.of(script));
     Map<String, DirectDisk> direct = new TreeMap<>();
     Set<ActionKind> faults = disk ? Set.of(ActionKind.POWER_LOSS) : Set.of();
     try (var _ = NodeDisks.direct(faults, List.of(plan(nodes)), direct);

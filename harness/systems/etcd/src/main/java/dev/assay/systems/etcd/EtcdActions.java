@@ -1,7 +1,6 @@
 package dev.assay.systems.etcd;
 
 import com.google.protobuf.MessageLite;
-import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.MaintenanceAction.Request;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -15,14 +14,10 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** etcd's maintenance actions. Each opens a connection of its own, as {@code etcdctl} does. */
 final class EtcdActions {
@@ -31,15 +26,15 @@ final class EtcdActions {
 
   private static final long MOST_SNAPSHOT_BYTES = 256 << 20;
 
-  private final Supplier<@Nullable SecuredMembers> secured;
+  private final Supplier<Connector> connector;
 
   private interface Action {
-    String perform(RawConnection member, Request request) throws IOException, InterruptedException;
+    String perform(RawConnection member, Request request) throws IOException;
   }
 
   /** {@code secured} has the credentials of a running cluster, if it needs any. */
-  EtcdActions(Supplier<@Nullable SecuredMembers> secured) {
-    this.secured = secured;
+  EtcdActions(Supplier<Connector> connector) {
+    this.connector = connector;
   }
 
   List<MaintenanceAction> all() {
@@ -52,11 +47,7 @@ final class EtcdActions {
 
   private MaintenanceAction.Call connected(Action action) {
     return request -> {
-      String address = request.node().address();
-      RawConnection member =
-          Machine.current().isVirtual()
-              ? new RawConnection.OnWire(new GrpcChannel(address))
-              : new NettyConnection(request.node().name(), address, secured.get());
+      RawConnection member = connector.get().raw(request.node().name(), request.node().address());
       try {
         return action.perform(member, request);
       } finally {
@@ -66,22 +57,15 @@ final class EtcdActions {
   }
 
   private static byte[] ask(RawConnection member, String method, MessageLite request)
-      throws IOException, InterruptedException {
+      throws IOException {
     return await(member.call(method, request));
   }
 
-  private static <T> T await(CompletableFuture<T> answer) throws IOException, InterruptedException {
-    try {
-      return Machine.current().await(answer, MaintenanceAction.LONGEST_TIMEOUT);
-    } catch (ExecutionException e) {
-      throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
-    } catch (TimeoutException e) {
-      throw new IOException("the member did not answer", e);
-    }
+  private static <T> T await(CompletableFuture<T> answer) throws IOException {
+    return RawConnection.await(answer, MaintenanceAction.LONGEST_TIMEOUT);
   }
 
-  private static StatusResponse status(RawConnection member)
-      throws IOException, InterruptedException {
+  private static StatusResponse status(RawConnection member) throws IOException {
     return StatusResponse.parseFrom(
         ask(member, "Maintenance/Status", StatusRequest.getDefaultInstance()));
   }
@@ -96,8 +80,7 @@ final class EtcdActions {
         .build();
   }
 
-  private static String compact(RawConnection member, Request request)
-      throws IOException, InterruptedException {
+  private static String compact(RawConnection member, Request request) throws IOException {
     long current = status(member).getHeader().getRevision();
     CompactionRequest compaction = compaction(current, request.choice());
     var _ = ask(member, "KV/Compact", compaction);
@@ -106,12 +89,12 @@ final class EtcdActions {
             compaction.getPhysical() ? "physically " : "", compaction.getRevision(), current);
   }
 
-  private static String defragment(RawConnection member) throws IOException, InterruptedException {
+  private static String defragment(RawConnection member) throws IOException {
     var _ = ask(member, "Maintenance/Defragment", DefragmentRequest.getDefaultInstance());
     return "the member has rewritten its database";
   }
 
-  private static String snapshot(RawConnection member) throws IOException, InterruptedException {
+  private static String snapshot(RawConnection member) throws IOException {
     AtomicLong bytes = new AtomicLong();
     CompletableFuture<Boolean> whole = new CompletableFuture<>();
     var _ =
@@ -134,8 +117,7 @@ final class EtcdActions {
   }
 
   /** The member answers once it has seen its successor lead. */
-  private static String moveLeader(RawConnection member, Request request)
-      throws IOException, InterruptedException {
+  private static String moveLeader(RawConnection member, Request request) throws IOException {
     MemberListResponse list =
         MemberListResponse.parseFrom(
             ask(member, "Cluster/MemberList", MemberListRequest.getDefaultInstance()));

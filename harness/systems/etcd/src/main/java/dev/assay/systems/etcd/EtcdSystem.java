@@ -2,9 +2,7 @@ package dev.assay.systems.etcd;
 
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
-import dev.assay.core.machine.Machine;
 import dev.assay.core.run.Arguments;
-import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
@@ -22,12 +20,12 @@ import dev.assay.core.system.Claims;
 import dev.assay.core.system.Clients;
 import dev.assay.core.system.Launcher;
 import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.plugin.clients.OperationClients;
-import io.etcd.jetcd.Client;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,14 +34,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * The released etcd server. Each member advertises one address, which the others reach through
@@ -89,11 +84,11 @@ public final class EtcdSystem
           "logger", "zap",
           "log-outputs", "stderr");
 
-  /** On virtual time, the connections for status queries, by address. */
-  private final Map<String, WireConnection> asked = new ConcurrentHashMap<>();
+  private volatile Connector connector = Connector.of(Map.of());
+  private volatile MemberStatus status = new MemberStatus(connector, false);
 
-  /** Set for a running cluster with TLS or credentials. */
-  private volatile @Nullable SecuredMembers secured;
+  /** Whether the server may be one that only speaks etcd's protocol. */
+  private volatile boolean foreign;
 
   @Override
   public String name() {
@@ -111,18 +106,24 @@ public final class EtcdSystem
     long failover = Math.max(FAILOVER_MILLIS, ELECTIONS * election);
     // etcd also raises a lease to 1.5 election timeouts, and a new leader adds another.
     Claims claims = new Claims(Math.max(RECOVERY_MILLIS, failover), failover);
+    connector = Connector.of(settings);
+    status = new MemberStatus(connector, false);
+    Accounts accounts = new Accounts(connector, claims.recoveryMillis());
     return new SystemDefinition(
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
             .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
-            .with(Abilities.UntestedSecurity.class, Abilities.UntestedSecurity.matching(SECURITY))
+            .with(
+                Abilities.UntestedSecurity.class,
+                (key, given) -> !SecureSetting.isOn(given) && key.matches(SECURITY))
             .with(Abilities.KnownIssues.class, this)
+            .with(Abilities.Bootstrap.class, SecureSetting.isOn(settings) ? accounts : null)
             .with(ClaimedInvariants.class, MemberStatus.INVARIANTS)
-            .withActions(new EtcdActions(() -> secured).all())
+            .withActions(new EtcdActions(() -> connector).all())
             .with(LeaseClaims.class, LeaseClaims.OF_SESSIONS)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Abilities.Tunable.class, new EtcdTuning(() -> localVersion(settings)))
-            .with(Membership.class, new Members()),
+            .with(Membership.class, new Members(connector)),
         this);
   }
 
@@ -180,10 +181,12 @@ public final class EtcdSystem
   @Override
   public SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
       throws IOException {
-    if (!cluster.security().none()) {
-      SecuredMembers members = new SecuredMembers(cluster);
-      members.check();
-      secured = members;
+    connector = new Connector(cluster.security(), cluster::host);
+    status = new MemberStatus(connector, true);
+    foreign = true;
+    if (cluster.external() && !cluster.security().none()) {
+      status.require(cluster);
+      Accounts.requireAccess(connector, cluster);
     }
     return system;
   }
@@ -202,30 +205,22 @@ public final class EtcdSystem
   /** In its own network namespace a node has its own address and needs no gateway. */
   @Override
   public Command commandInImage(NodePlan plan) {
-
-    Map<String, String> flags = new LinkedHashMap<>();
-    String own = plan.gateway() == 0 ? host(plan, plan.name()) : LOOPBACK;
-    String clients = url(own, plan.clientPort());
-    int port = peerPort(plan, plan.name());
-    flags.put("name", plan.name());
-    flags.put("data-dir", plan.folder().resolve("data").toString());
-    flags.put("listen-client-urls", clients);
-    flags.put("advertise-client-urls", clients);
-    flags.put("listen-peer-urls", url(own, port));
-    flags.put("initial-advertise-peer-urls", url(host(plan, plan.name()), port));
-    flags.put("initial-cluster", members(plan));
-    flags.put("initial-cluster-state", Members.initialState(plan));
+    Map<String, String> flags = ownFlags(plan);
     Map<String, String> settings = new TreeMap<>(plan.settings());
-    settings.remove(InstalledServer.PROGRAM);
-    settings.remove(InstalledServer.IMAGE);
+    settings
+        .keySet()
+        .removeAll(Set.of(InstalledServer.PROGRAM, InstalledServer.IMAGE, SecureSetting.KEY));
     for (String name : settings.keySet()) {
-
       String cannot = "cannot set etcd's flag --" + name + ": ";
       Arguments.refuse(flags.containsKey(name), cannot + "Assay sets it");
       Arguments.refuse(!FLAG.matcher(name).matches(), cannot + "it is not a valid flag name");
       Arguments.refuse(name.equals("config-file"), cannot + "etcd would ignore all other flags");
     }
-    USUAL.forEach(flags::put);
+    flags.putAll(new TreeMap<>(USUAL));
+    if (SecureSetting.isOn(plan.settings())) {
+      // The usual cost would take a tenth of a second for each login.
+      flags.put("bcrypt-cost", "4");
+    }
     flags.putAll(settings);
     List<String> words = new ArrayList<>();
     words.add(PROGRAM.word(plan.settings()));
@@ -233,10 +228,38 @@ public final class EtcdSystem
     Map<String, String> environment = new TreeMap<>(willing(System.getProperty("os.arch")));
     if (plan.gateway() != 0) {
       String gateway = "socks5://" + LOOPBACK + ":" + plan.gateway();
-      environment.putAll(
-          Map.of("HTTP_PROXY", gateway, "http_proxy", gateway, "NO_PROXY", "", "no_proxy", ""));
+      Stream.of("HTTP_PROXY", "http_proxy", "HTTPS_PROXY", "https_proxy")
+          .forEach(name -> environment.put(name, gateway));
+      environment.putAll(Map.of("NO_PROXY", "", "no_proxy", ""));
     }
     return new Command(words, environment);
+  }
+
+  /** The flags that the user cannot set. */
+  private static Map<String, String> ownFlags(NodePlan plan) {
+    Map<String, String> flags = new LinkedHashMap<>();
+    String own = plan.gateway() == 0 ? host(plan, plan.name()) : LOOPBACK;
+    String clients = url(plan, own, plan.clientPort());
+    int port = peerPort(plan, plan.name());
+    flags.put("name", plan.name());
+    flags.put("data-dir", plan.folder().resolve("data").toString());
+    flags.put("listen-client-urls", clients);
+    flags.put("advertise-client-urls", clients);
+    flags.put("listen-peer-urls", url(plan, own, port));
+    flags.put("initial-advertise-peer-urls", url(plan, host(plan, plan.name()), port));
+    flags.put("initial-cluster", members(plan));
+    flags.put("initial-cluster-state", Members.initialState(plan));
+    if (SecureSetting.isOn(plan.settings())) {
+      String identity = SecureSetting.identity(plan).toString();
+      String authority = SecureSetting.authority(plan).toString();
+      for (String side : List.of("", "peer-")) {
+        flags.put(side + "cert-file", identity);
+        flags.put(side + "key-file", identity);
+        flags.put(side + "trusted-ca-file", authority);
+        flags.put(side + "client-cert-auth", "true");
+      }
+    }
+    return flags;
   }
 
   private static String members(NodePlan plan) {
@@ -247,7 +270,7 @@ public final class EtcdSystem
 
   /** The peer URL that a member advertises. */
   static String peerUrl(NodePlan plan, String node) {
-    return url(host(plan, node), peerPort(plan, node));
+    return url(plan, host(plan, node), peerPort(plan, node));
   }
 
   private static int peerPort(NodePlan plan, String node) {
@@ -258,8 +281,8 @@ public final class EtcdSystem
     return plan.hosts().getOrDefault(node, LOOPBACK);
   }
 
-  private static String url(String host, int port) {
-    return "http://" + host + ":" + port;
+  private static String url(NodePlan plan, String host, int port) {
+    return (SecureSetting.isOn(plan.settings()) ? "https://" : "http://") + host + ":" + port;
   }
 
   /** A member accepts clients only once it has found the cluster's leader. */
@@ -275,28 +298,7 @@ public final class EtcdSystem
 
   @Override
   public NodeStatus statusOf(String host, int port) {
-    SecuredMembers members = secured;
-    if (members != null) {
-      return members.status(host, port);
-    }
-    return Machine.current().isVirtual()
-        ? statusOnVirtualTime(host + ":" + port)
-        : MemberStatus.ask(url(SecuredMembers.bracketed(host), port));
-  }
-
-  /** Through the gateway, status queries would make a third of the members' system calls. */
-  private NodeStatus statusOnVirtualTime(String address) {
-    WireConnection connection =
-        asked.compute(
-            address, (_, old) -> old != null && old.isUsable() ? old : new WireConnection(address));
-    try {
-      return MemberStatus.of(Machine.current().await(connection.status(), MemberStatus.LIMIT));
-    } catch (ExecutionException | TimeoutException e) {
-      return new NodeStatus(false, "", -1, ErrorText.of(e));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return new NodeStatus(false, "", -1, "interrupted");
-    }
+    return status.ask(host, port);
   }
 
   @Override
@@ -332,7 +334,9 @@ public final class EtcdSystem
       Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
     if (RevisionClient.OPERATIONS.containsAll(workload.needs()) && !workload.needs().isEmpty()) {
       return OperationClients.of(
-          workload, scope, node -> new RevisionClient(() -> raw(node, address.apply(node))));
+          workload,
+          scope,
+          node -> new RevisionClient(() -> connector.raw(node, address.apply(node)), foreign));
     }
     if (workload.name().equals(LockClient.WORKLOAD)) {
       Function<String, MemberConnection> members = connections(address);
@@ -342,23 +346,8 @@ public final class EtcdSystem
     return Clients.Sessions.super.clients(workload, address, scope, timeoutMillis);
   }
 
-  private RawConnection raw(String node, String address) {
-    return Machine.current().isVirtual()
-        ? new RawConnection.OnWire(new GrpcChannel(address, RawConnection.WINDOW_BYTES))
-        : new NettyConnection(node, address, secured);
-  }
-
   private Function<String, MemberConnection> connections(Function<String, String> address) {
-    SecuredMembers members = secured;
-    return node -> {
-      if (Machine.current().isVirtual()) {
-        return new WireConnection(address.apply(node));
-      }
-      return new LibraryConnection(
-          members == null
-              ? Client.builder().endpoints("http://" + address.apply(node))
-              : members.client(node, address.apply(node)));
-    };
+    return node -> connector.forSession(node, address.apply(node));
   }
 
   /** The etcd versions whose reads may be stale after a leader pause (etcd issue 20418). */

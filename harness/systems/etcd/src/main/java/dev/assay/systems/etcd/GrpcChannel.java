@@ -37,16 +37,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls etcd's gRPC services over one plain HTTP/2 connection of a virtual {@link Machine}, whose
- * threads never run at once. A call sends one message, a stream any number, and both may receive
- * several. Netty speaks the protocol on an embedded channel, which has no thread and no socket.
+ * Calls etcd's gRPC services over one HTTP/2 connection of a virtual {@link Machine}, whose threads
+ * never run at once. A call sends one message, a stream any number, and both may receive several.
+ * Netty speaks the protocol on an embedded channel, which has no thread and no socket.
  */
 final class GrpcChannel {
   /** A flag and a length precede each message. */
   private static final int PREFIX_BYTES = 5;
 
   private static final int READ_BYTES = 16 << 10;
-  private static final int WINDOW_BYTES = 1 << 30;
+  static final int WINDOW_BYTES = 1 << 30;
   private static final int LONGEST_MESSAGE = 16 << 20;
   private static final int CONNECT_MILLIS = 2_500;
 
@@ -58,6 +58,8 @@ final class GrpcChannel {
 
   private final Machine machine = Machine.current();
   private final String address;
+  private final Handshake handshake;
+  private final Login login;
   private final Map<Integer, Pending> calls = new TreeMap<>();
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Http2ConnectionHandler http;
@@ -91,14 +93,19 @@ final class GrpcChannel {
   private record Pending(
       Receiver messages, Consumer<Status> end, BooleanSupplier drained, ByteBuf bytes) {}
 
-  /** Connects in the background. */
-  GrpcChannel(String address) {
-    this(address, WINDOW_BYTES);
+  /** Adds TLS to a connected socket, if the member needs it. */
+  interface Handshake {
+    Socket on(Socket plain) throws IOException;
   }
 
-  /** {@code receiveWindow} is how many bytes each call receives ahead of its reader. */
-  GrpcChannel(String address, int receiveWindow) {
+  /**
+   * Connects in the background. {@code receiveWindow} is how many bytes each call receives ahead of
+   * its reader.
+   */
+  GrpcChannel(String address, Handshake handshake, Login login, int receiveWindow) {
     this.address = address;
+    this.handshake = handshake;
+    this.login = login;
     Frames frames = new Frames();
     http =
         new Http2ConnectionHandlerBuilder()
@@ -155,7 +162,10 @@ final class GrpcChannel {
       call.end.accept(broken);
       return stream;
     }
-    calls.put(stream, call);
+    String token = login.tokenFor(method);
+    Consumer<Status> noted = status -> login.ended(token, status);
+    calls.put(
+        stream, new Pending(call.messages, noted.andThen(call.end), call.drained, call.bytes));
     Http2Headers headers =
         new DefaultHttp2Headers()
             .method("POST")
@@ -163,6 +173,9 @@ final class GrpcChannel {
             .path(method.startsWith("/") ? method : "/etcdserverpb." + method)
             .authority(address)
             .set("content-type", "application/grpc");
+    if (!token.isEmpty()) {
+      headers.set(Login.HEADER, token);
+    }
     Throwable refusal =
         http.encoder()
             .writeHeaders(context, stream, headers, 0, false, context.newPromise())
@@ -214,8 +227,9 @@ final class GrpcChannel {
   }
 
   private void read() {
-    try (Socket socket = machine.socket()) {
-      socket.connect(Sockets.address(address), CONNECT_MILLIS);
+    try (Socket plain = Sockets.connect(address, CONNECT_MILLIS)) {
+      Socket socket = handshake.on(plain);
+      plain.setSoTimeout(0);
       out = socket.getOutputStream();
       InputStream in = socket.getInputStream();
       byte[] bytes = new byte[READ_BYTES];

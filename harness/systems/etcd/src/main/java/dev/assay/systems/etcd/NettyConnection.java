@@ -1,9 +1,7 @@
 package dev.assay.systems.etcd;
 
 import com.google.protobuf.MessageLite;
-import dev.assay.core.machine.Sockets;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -14,7 +12,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,21 +44,16 @@ final class NettyConnection implements RawConnection {
       };
 
   private final ManagedChannel connection;
-  private final Channel channel;
 
-  /** {@code secured} is null for a cluster without TLS and credentials. */
-  NettyConnection(String node, String address, @Nullable SecuredMembers secured) {
-    Attachment.quietTransport();
-    InetSocketAddress member = Sockets.address(address);
-    NettyChannelBuilder builder =
-        NettyChannelBuilder.forAddress(member.getHostString(), member.getPort())
+  NettyConnection(NettyChannelBuilder builder) {
+    connection =
+        builder
             .proxyDetector(_ -> null)
             .disableRetry()
             .directExecutor()
             .flowControlWindow(WINDOW_BYTES)
-            .maxInboundMessageSize(LONGEST_MESSAGE);
-    connection = (secured == null ? builder.usePlaintext() : secured.secure(builder, node)).build();
-    channel = secured == null ? connection : secured.loggedIn(connection);
+            .maxInboundMessageSize(LONGEST_MESSAGE)
+            .build();
   }
 
   private ClientCall<byte[], byte[]> start(
@@ -71,7 +63,7 @@ final class NettyConnection implements RawConnection {
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName("etcdserverpb." + method)
             .build();
-    ClientCall<byte[], byte[]> call = channel.newCall(descriptor, CallOptions.DEFAULT);
+    ClientCall<byte[], byte[]> call = connection.newCall(descriptor, CallOptions.DEFAULT);
     call.start(
         new ClientCall.Listener<>() {
           @Override

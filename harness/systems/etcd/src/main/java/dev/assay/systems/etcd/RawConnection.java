@@ -1,10 +1,19 @@
 package dev.assay.systems.etcd;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import dev.assay.core.machine.Machine;
 import io.grpc.Status;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +38,45 @@ interface RawConnection {
 
   /** {@code method} is a name such as {@code KV/Put}. An error is a gRPC status. */
   CompletableFuture<byte[]> call(String method, MessageLite request);
+
+  /** The same, with the answer parsed. */
+  default <T> CompletableFuture<T> call(String method, MessageLite request, Parser<T> parser) {
+    return call(method, request)
+        .thenCompose(bytes -> {
+          try {
+            return CompletableFuture.completedFuture(parser.parseFrom(bytes));
+          } catch (InvalidProtocolBufferException e) {
+            return CompletableFuture.failedFuture(e);
+          }
+        });
+  }
+
+  /** Makes a call, and waits for its answer. */
+  default <T> T ask(String method, MessageLite request, Parser<T> parser, Duration limit)
+      throws IOException {
+    return await(call(method, request, parser), limit);
+  }
+
+  /** The cause of the exception is the call's status, if it has ended. */
+  static <T> T await(CompletableFuture<T> answer, Duration limit) throws IOException {
+    try {
+      return Machine.current().await(answer, limit);
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      String detail = cause.getCause() == null ? "" : " (" + cause.getCause().getMessage() + ")";
+      throw new IOException(cause.getMessage() + detail, cause);
+    } catch (TimeoutException _) {
+      throw new IOException("the member did not answer");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+
+  /** False once it can make no more calls. */
+  default boolean isUsable() {
+    return true;
+  }
 
   /** A call with one request and many answers. It completes if its status is OK. */
   CompletableFuture<?> download(String method, MessageLite request, Consumer<byte[]> answers);
@@ -94,6 +142,11 @@ interface RawConnection {
           return ended[0] && unread.isEmpty();
         }
       };
+    }
+
+    @Override
+    public boolean isUsable() {
+      return channel.isUsable();
     }
 
     @Override

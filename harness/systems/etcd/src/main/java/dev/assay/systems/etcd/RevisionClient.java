@@ -34,9 +34,11 @@ final class RevisionClient implements OperationClient {
 
   private final Supplier<RawConnection> connector;
   private volatile @Nullable RawConnection connection;
-  private RawConnection.@Nullable Duplex stream;
+  private final boolean foreign;
+  private @Nullable WatchStream stream;
 
-  RevisionClient(Supplier<RawConnection> connector) {
+  RevisionClient(Supplier<RawConnection> connector, boolean foreign) {
+    this.foreign = foreign;
     this.connector = connector;
   }
 
@@ -65,9 +67,13 @@ final class RevisionClient implements OperationClient {
       case "messages" -> {
         return messages(number);
       }
-      case "watch" -> stream().send(RevisionMessages.watch(key, fields));
-      case "unwatch" -> stream().send(RevisionMessages.unwatch(number));
-      case "progress" -> stream().send(RevisionMessages.PROGRESS);
+      case "watch" ->
+          stream()
+              .watch(
+                  (Long) Objects.requireNonNull(fields.get("watch")),
+                  RevisionMessages.watch(key, fields));
+      case "unwatch" -> stream().unwatch(number);
+      case "progress" -> stream().progress();
       default -> throw new NotDoneException("etcd's client has no operation " + f);
     }
     return null;
@@ -119,9 +125,9 @@ final class RevisionClient implements OperationClient {
   }
 
   /** A stream that has ended stays until {@link #messages} has reported that. */
-  private RawConnection.Duplex stream() throws NotDoneException, InterruptedException {
+  private WatchStream stream() throws NotDoneException, InterruptedException {
     if (stream == null) {
-      stream = connected().open("Watch/Watch");
+      stream = new WatchStream(connected().open("Watch/Watch"), !foreign);
     }
     return stream;
   }
@@ -129,9 +135,9 @@ final class RevisionClient implements OperationClient {
   private List<Object> messages(long most) throws IOException {
     List<Object> messages = new ArrayList<>();
     while (stream != null && messages.size() < most) {
-      byte[] message = stream.poll();
+      WatchResponse message = stream.poll();
       if (message != null) {
-        messages.addAll(RevisionMessages.of(WatchResponse.parseFrom(message)));
+        messages.addAll(RevisionMessages.of(message));
       } else if (stream.isOver()) {
         messages.add(Map.of("closed", true));
         stream = null;

@@ -15,8 +15,6 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
-import io.etcd.jetcd.api.StatusRequest;
-import io.etcd.jetcd.api.StatusResponse;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.lock.LockRequest;
@@ -39,19 +37,12 @@ final class WireConnection
 
   private final GrpcChannel channel;
 
-  WireConnection(String address) {
-    channel = new GrpcChannel(address);
+  WireConnection(GrpcChannel channel) {
+    this.channel = channel;
   }
 
   private <T> CompletableFuture<T> call(String method, MessageLite request, Parser<T> parser) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    var _ =
-        channel.call(
-            method,
-            request.toByteArray(),
-            bytes -> answer.complete(parse(parser, bytes)),
-            status -> answer.completeExceptionally(status.asRuntimeException()));
-    return answer;
+    return new RawConnection.OnWire(channel).call(method, request, parser);
   }
 
   private static <T> T parse(Parser<T> parser, byte[] bytes) throws InvalidProtocolBufferException {
@@ -96,24 +87,6 @@ final class WireConnection
   public CompletableFuture<?> unlock(ByteSequence key) {
     var request = UnlockRequest.newBuilder().setKey(bytes(key)).build();
     return call("/v3lockpb.Lock/Unlock", request, UnlockResponse.parser());
-  }
-
-  /** The member's status, in the JSON of etcd's gateway. */
-  CompletableFuture<String> status() {
-    return call("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser())
-        .thenApply(status ->
-            ("{\"header\":{\"member_id\":\"%s\"},\"leader\":\"%s\",\"raftTerm\":\"%s\","
-                    + "\"raftIndex\":\"%s\",\"raftAppliedIndex\":\"%s\"}")
-                .formatted(
-                    Long.toUnsignedString(status.getHeader().getMemberId()),
-                    Long.toUnsignedString(status.getLeader()),
-                    status.getRaftTerm(),
-                    status.getRaftIndex(),
-                    status.getRaftAppliedIndex()));
-  }
-
-  boolean isUsable() {
-    return channel.isUsable();
   }
 
   @Override

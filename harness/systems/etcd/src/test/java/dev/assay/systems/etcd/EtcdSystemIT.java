@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Three real members of etcd, spoken to as a coordination service, broken and healed. */
 @Timeout(240)
@@ -186,7 +189,10 @@ final class EtcdSystemIT {
 
   /** Members that have met a moment ago refuse changes, so that it is to be asked for again. */
   private boolean secondMemberIsRemoved() throws IOException {
-    Map<String, String> all = Members.parse(members("list", "{}"));
+    Map<String, String> all = new TreeMap<>();
+    for (JsonNode each : JsonMapper.shared().readTree(members("list", "{}")).path("members")) {
+      all.put(each.at("/peerURLs/0").asString(), each.path("ID").asString());
+    }
     assertThat(all).isNotEmpty();
     for (Map.Entry<String, String> member : all.entrySet()) {
       if (member.getKey().contains("192.0.2.2:")) {

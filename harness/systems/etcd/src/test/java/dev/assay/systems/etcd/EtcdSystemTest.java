@@ -13,7 +13,7 @@ import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
-import java.io.IOException;
+import io.etcd.jetcd.api.StatusResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -210,32 +210,22 @@ final class EtcdSystemTest {
             new Violation(stale, version, Map.of(), 3, Set.of(fault), true, history, _ -> false));
   }
 
-  private static NodeStatus said(String leader) {
-    return MemberStatus.of(
-        "{\"header\":{\"member_id\":\"16251974313409191285\",\"raft_term\":\"7\"},"
-            + leader
-            + "\"raftTerm\":\"7\"}");
-  }
-
-  @Test
-  void membersAreFoundInAnyLayoutOfTheList() throws IOException {
-    String list =
-        """
-        {"header": {"member_id": "1"}, "members": [
-          {"ID": "16251974313409191285", "name": "{n1}", "peerURLs": ["http://n1:2380"]},
-          {"peerURLs": ["http://n2:2380"], "ID": "2"}]}
-        """;
-    assertThat(Members.parse(list))
-        .isEqualTo(Map.of("http://n1:2380", "16251974313409191285", "http://n2:2380", "2"));
-    assertThatThrownBy(() -> Members.parse("{\"members\":[")).isInstanceOf(IOException.class);
+  private static NodeStatus said(long member, long leader) {
+    StatusResponse.Builder status = StatusResponse.newBuilder().setLeader(leader).setRaftTerm(7);
+    status.getHeaderBuilder().setMemberId(member);
+    return MemberStatus.of(status.build());
   }
 
   @Test
   void aMemberLeadsWhenItNamesItself() {
-    assertThat(said("\"leader\":\"16251974313409191285\",").mode()).isEqualTo("leader");
-    assertThat(said("\"leader\":\"5736140744857090533\",").mode()).isEqualTo("follower");
-    assertThat(said("").serves()).isFalse();
-    assertThat(said("").epoch()).isEqualTo(7);
-    assertThat(MemberStatus.of("no JSON").reachable()).isFalse();
+    assertThat(said(-5, -5).mode()).isEqualTo("leader");
+    assertThat(said(-5, 6).mode()).isEqualTo("follower");
+    assertThat(said(-5, 0).serves()).isFalse();
+    assertThat(said(-5, 0).epoch()).isEqualTo(7);
+  }
+
+  @Test
+  void aServerWithoutMembersServesWithoutARole() {
+    assertThat(said(0, 0).servesUnled()).isTrue();
   }
 }

@@ -247,16 +247,11 @@ public final class NatsSystem extends InstalledSystem {
   @Override
   protected OperationClient open(String node, Function<String, String> address)
       throws IOException, InterruptedException {
-    if (Machine.current().isVirtual()) {
-      return new WireClient(address.apply(node), replicas);
-    }
     RunningCluster cluster = running;
-    return new NatsClient(
-        address.apply(node),
-        replicas,
-        cluster == null ? ClientSecurity.NONE : cluster.security(),
-        cluster == null ? "" : cluster.host(node),
-        used -> stream = used);
+    String host = cluster == null ? "" : cluster.host(node);
+    return Machine.current().isVirtual()
+        ? new WireClient(address.apply(node), replicas, security(), host)
+        : new NatsClient(address.apply(node), replicas, security(), host, used -> stream = used);
   }
 
   private static String serverLines(String name, String host, int port) {

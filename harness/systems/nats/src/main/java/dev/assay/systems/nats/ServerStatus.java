@@ -110,15 +110,20 @@ final class ServerStatus implements AutoCloseable {
     } else if (required) {
       throw new IOException("the server requires TLS");
     }
+    send("CONNECT " + login(security) + "\r\nPING");
+    var _ = await("PONG");
+    return info;
+  }
+
+  /** The fields of {@code CONNECT}. */
+  static ObjectNode login(ClientSecurity security) {
     ObjectNode connect = MAPPER.createObjectNode().put("verbose", false);
     if (!security.user().isEmpty()) {
       connect.put("user", security.user()).put("pass", security.password());
     } else if (!security.password().isEmpty()) {
       connect.put("auth_token", security.password());
     }
-    send("CONNECT " + connect + "\r\nPING");
-    var _ = await("PONG");
-    return info;
+    return connect;
   }
 
   private JsonNode connect(String host, int port, int millis) throws IOException {

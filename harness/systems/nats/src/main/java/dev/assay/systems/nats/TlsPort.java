@@ -1,6 +1,6 @@
 package dev.assay.systems.nats;
 
-import dev.assay.core.spi.ClientSecurity.Tls;
+import dev.assay.core.tls.Tls;
 import io.nats.client.Options;
 import io.nats.client.impl.SocketDataPort;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public final class TlsPort extends SocketDataPort {
     private final String host;
 
     Target(Tls tls, String host) {
-      super(null, tls.context().getProvider(), tls.context().getProtocol());
+      super(null, null, "TLS");
       this.tls = tls;
       this.host = host;
     }

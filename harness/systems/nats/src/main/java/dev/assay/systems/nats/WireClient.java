@@ -2,6 +2,7 @@ package dev.assay.systems.nats;
 
 import dev.assay.core.machine.Machine;
 import dev.assay.core.machine.Sockets;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import java.io.BufferedInputStream;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A client for virtual time, where the library's threads and sockets cannot be used. It makes one
@@ -48,9 +50,10 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
   private final Machine machine = Machine.current();
   private final String inbox = "_INBOX." + machine.uniqueName() + ".";
   private final StreamCalls.Operations stream = new StreamCalls.Operations(this);
+  private final Socket plain;
   private final Socket socket;
-  private final InputStream in;
   private final int replicas;
+  private InputStream in;
   private int requests;
   private boolean hasBucket;
   private boolean directGets;
@@ -68,18 +71,21 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
     }
   }
 
-  WireClient(String address, int replicas) throws IOException {
+  /** {@code host} is the name in the certificate. */
+  WireClient(String address, int replicas, ClientSecurity security, String host)
+      throws IOException {
     this.replicas = replicas;
-    this.socket = Sockets.connect(address, (int) NatsClient.LIMIT.toMillis());
-    this.in = new BufferedInputStream(socket.getInputStream());
+    this.plain = Sockets.connect(address, (int) NatsClient.LIMIT.toMillis());
     try {
+      in = new BufferedInputStream(plain.getInputStream());
       var _ = line();
-      send(
-          "CONNECT {\"verbose\":false,\"headers\":true,\"no_responders\":true}\r\nSUB "
-              + inbox
-              + "* 1");
+      socket = security.secured(plain, host);
+      in = socket.equals(plain) ? in : new BufferedInputStream(socket.getInputStream());
+      ObjectNode connect = ServerStatus.login(security);
+      connect.put("headers", true).put("no_responders", true);
+      send("CONNECT " + connect + "\r\nSUB " + inbox + "* 1");
     } catch (IOException e) {
-      socket.close();
+      plain.close();
       throw e;
     }
   }
@@ -327,6 +333,6 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
 
   @Override
   public void close() throws IOException {
-    socket.close();
+    plain.close();
   }
 }

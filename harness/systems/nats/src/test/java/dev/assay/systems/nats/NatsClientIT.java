@@ -76,7 +76,7 @@ final class NatsClientIT {
     client =
         transport.call(() ->
             transport == Transport.WIRE
-                ? new WireClient(address, 1)
+                ? new WireClient(address, 1, ClientSecurity.NONE, "")
                 : new NatsClient(address, 1, ClientSecurity.NONE, "", _ -> {}));
   }
 

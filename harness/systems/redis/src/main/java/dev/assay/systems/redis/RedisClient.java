@@ -17,7 +17,6 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.util.IOUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -104,10 +103,9 @@ record RedisClient(Jedis master, int awaited, String answeredBy) implements Oper
 
   private static Socket secured(Socket plain, ClientSecurity security, String host) {
     try {
-      return security.tls().isEmpty() ? plain : security.tls().get().handshake(plain, host);
+      return security.secured(plain, host);
     } catch (IOException e) {
-      IOUtils.closeQuietly(plain);
-      throw new JedisConnectionException("the TLS handshake failed: " + e.getMessage());
+      throw new JedisConnectionException(e.getMessage());
     }
   }
 

@@ -5,27 +5,25 @@ import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
-import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Claims;
-import dev.assay.core.system.Clients;
 import dev.assay.core.system.Launcher;
 import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import dev.assay.systems.zookeeper.client.Reconfig;
 import dev.assay.systems.zookeeper.client.ServerJvm;
-import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
-import dev.assay.systems.zookeeper.client.ZooKeeperSession;
+import dev.assay.systems.zookeeper.client.ZooKeeperClients;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,8 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The reference server, one JVM for each node, as a local process or in a container. */
 public final class ReferenceSystem
-    implements SystemProvider, Launcher, StatusProbe, Clients.Sessions, Abilities.Containers {
+    implements SystemProvider, Launcher, StatusProbe, Abilities.Containers {
   /** The number of znodes stands in for a digest, which would cost a pass over all data. */
   private static final ClaimedInvariants INVARIANTS =
       new ClaimedInvariants(
@@ -92,6 +88,7 @@ public final class ReferenceSystem
           "jdk.unsupported");
 
   private final String classPath;
+  private final Ensemble ensemble = new Ensemble();
 
   private final @Nullable RingLayout ring;
 
@@ -127,6 +124,9 @@ public final class ReferenceSystem
     String ensembles = settings.get(RingLayout.ENSEMBLES);
     RingLayout layout = ensembles == null ? null : new RingLayout(Integer.parseInt(ensembles));
     ReferenceSystem system = new ReferenceSystem(classPath, layout);
+    boolean secure = SecureSetting.isOn(settings);
+    Arguments.refuse(secure && layout != null, "a ring's routers have no TLS: omit --set secure");
+    system.ensemble.configure(settings, /* sasl= */ false);
     long routers = layout == null ? 0 : RingLayout.ROUTER_MILLIS;
     Claims claims = new Claims(RECOVERY_MILLIS, ZooCfgWriter.failoverMillis(settings) + routers);
     var upgrade = new Abilities.Upgrade(Map.of("featureLevel", "1"), VERSION_LINE);
@@ -139,13 +139,14 @@ public final class ReferenceSystem
             .with(LeaseClaims.class, LeaseClaims.OF_SESSIONS)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))
             .with(Abilities.Tunable.class, () -> Map.of("snapCount", List.of("10", "50", "1000")))
+            .with(Abilities.SharedLogin.class, Abilities.SharedLogin.when(secure))
             .with(Abilities.CheckedFiles.class, ReferenceSystem::durableFiles)
             .with(Abilities.Upgrade.class, upgrade);
     return new SystemDefinition(
         layout == null
             ? new Reconfig(node -> peer(node, node.name())).offeredBy(server, settings)
             : server.without("the ensembles of a ring have fixed members", ActionKind.MEMBERSHIP),
-        system);
+        new ZooKeeperClients(system.ensemble, true));
   }
 
   @Override
@@ -281,6 +282,11 @@ public final class ReferenceSystem
       // Between local processes, each node reaches the others at proxy ports of its own.
       keys.put("keepPeerAddresses", "true");
     }
+    if (SecureSetting.isOn(plan.settings())) {
+      ZooCfgWriter.secure(plan, keys);
+      keys.put("enforce.auth.enabled", "true");
+      keys.put("enforce.auth.schemes", "digest");
+    }
     return ZooCfgWriter.merged(keys, SMALL, plan.settings());
   }
 
@@ -303,7 +309,7 @@ public final class ReferenceSystem
   /** Without a quorum only {@code envi} reports the feature level, which proves an upgrade. */
   @Override
   public NodeStatus status(NodePlan plan) {
-    NodeStatus status = ServerWord.ask(LOOPBACK, plan.clientPort());
+    NodeStatus status = ensemble.status(LOOPBACK, plan.clientPort());
     if (ring != null
         || !status.mode().equals("looking")
         || status.detail().contains(VERSION_LINE)) {
@@ -311,7 +317,8 @@ public final class ReferenceSystem
     }
     try {
       String level =
-          ServerWord.send(LOOPBACK, plan.clientPort(), "envi")
+          ensemble
+              .send(LOOPBACK, plan.clientPort(), "envi")
               .lines()
               .filter(line -> line.startsWith(LEVEL))
               .map(line -> "\n" + VERSION_LINE + line.substring(LEVEL.length()))
@@ -325,22 +332,6 @@ public final class ReferenceSystem
 
   @Override
   public NodeStatus statusOf(String host, int port) {
-    return ServerWord.ask(host, port);
-  }
-
-  @Override
-  public Set<String> specialWorkloads() {
-    return Set.of("watch-persistent");
-  }
-
-  @Override
-  public int largestValue(Map<String, String> settings) {
-    return Padding.unlessLimited(settings, "jute.maxbuffer", ServerJvm.HEAP);
-  }
-
-  @Override
-  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    int timeout = Math.toIntExact(timeoutMillis);
-    return node -> ZooKeeperSession.open(address, node, timeout, /* plainCreate= */ false);
+    return ensemble.status(host, port);
   }
 }

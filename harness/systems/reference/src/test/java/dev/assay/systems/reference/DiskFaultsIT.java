@@ -16,6 +16,7 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.system.Topology;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ final class DiskFaultsIT {
             Topology.of(system, 3, settings), folder, NodeDisks.actions(), OptionalInt.empty())) {
       cluster.listen(events::add);
       assertThat(DiskFaultsIT.<String>await(cluster::start)).isEmpty();
-      Coordination.Factory sessions = system.sessions(cluster::address, 4_000);
+      Coordination.Factory sessions = new Ensemble().sessions(cluster::address, 4_000);
       Writes writes = () -> write(sessions, "n3");
       writes.run();
       under(cluster, of("power-loss", Map.of(), "n1", "n2"), () -> {});

@@ -19,6 +19,7 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.system.Topology;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -200,7 +201,7 @@ final class DockerClusterIT {
         DockerCluster.open(Topology.of(system, 3, Map.of()), folder.resolve("run"), planned())) {
       long began = System.nanoTime();
       assertThat(DockerClusterIT.<String>await(cluster::start)).isEmpty();
-      Coordination.Factory sessions = system.sessions(cluster::address, 4_000);
+      Coordination.Factory sessions = new Ensemble().sessions(cluster::address, 4_000);
       write(sessions, "n1");
       System.out.printf("first write after %d ms%n", (System.nanoTime() - began) / 1_000_000);
       breakAndHeal(cluster, of(0, "kill", List.of("n1"), List.of()));
@@ -253,7 +254,7 @@ final class DockerClusterIT {
     try (DockerCluster cluster =
         DockerCluster.open(Topology.of(system, 3, Map.of()), folder.resolve("run"), Set.of())) {
       assertThat(DockerClusterIT.<String>await(cluster::start)).isEmpty();
-      Coordination.Factory sessions = system.sessions(cluster::address, 4_000);
+      Coordination.Factory sessions = new Ensemble().sessions(cluster::address, 4_000);
       for (ActionKind kind : List.of(ActionKind.DELAY, ActionKind.LOSS, ActionKind.BANDWIDTH)) {
         if (cluster.supportedActions().contains(kind)) {
           breakAndHeal(cluster, worse(0, kind.word()));

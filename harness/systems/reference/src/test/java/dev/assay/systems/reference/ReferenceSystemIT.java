@@ -16,6 +16,7 @@ import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.system.Topology;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class ReferenceSystemIT {
     long began = System.nanoTime();
     assertThat(ReferenceSystemIT.<String>await(cluster::start)).isEmpty();
     System.out.printf("three nodes serve after %d ms%n", millisSince(began));
-    sessions = system.sessions(cluster::address, 4_000);
+    sessions = new Ensemble().sessions(cluster::address, 4_000);
   }
 
   @AfterEach

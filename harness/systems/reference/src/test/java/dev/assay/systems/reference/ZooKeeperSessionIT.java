@@ -17,6 +17,7 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.system.Topology;
 import dev.assay.systems.transports.Transport;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class ZooKeeperSessionIT {
             Topology.of(system, 3, settings), folder, Set.of(), OptionalInt.empty());
     assertThat(ZooKeeperSessionIT.<String>await(cluster::start)).isEmpty();
     Coordination.Factory sessions =
-        transport.sessions(() -> system.sessions(cluster::address, TIMEOUT_MILLIS));
+        transport.sessions(() -> new Ensemble().sessions(cluster::address, TIMEOUT_MILLIS));
     session = sessions.open("n1");
     session.listen(told::add);
     other = sessions.open("n2");
@@ -244,9 +245,7 @@ final class ZooKeeperSessionIT {
     int longer = 2 * TIMEOUT_MILLIS;
     session.close();
     session =
-        transport
-            .sessions(() -> new ReferenceSystem().sessions(cluster::address, longer))
-            .open("n1");
+        transport.sessions(() -> new Ensemble().sessions(cluster::address, longer)).open("n1");
     session.listen(told::add);
     until(() -> ask(session, new Request.Sync("/f")) instanceof Reply.Done);
     told.clear();

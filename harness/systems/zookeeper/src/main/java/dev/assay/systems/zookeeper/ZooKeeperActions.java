@@ -1,7 +1,7 @@
 package dev.assay.systems.zookeeper;
 
 import dev.assay.core.spi.MaintenanceAction;
-import dev.assay.systems.zookeeper.client.ServerWord;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,17 +15,21 @@ final class ZooKeeperActions {
 
   private ZooKeeperActions() {}
 
-  static List<MaintenanceAction> all() {
+  static List<MaintenanceAction> all(Ensemble ensemble) {
     return List.of(
-        MaintenanceAction.onAnyNode("dump", request -> send(request, "dump")),
+        MaintenanceAction.onAnyNode("dump", request -> send(ensemble, request, "dump")),
         MaintenanceAction.onAnyNode(
             "list-watches",
             request ->
-                send(request, List.of("wchs", "wchc", "wchp").get((int) (request.choice() % 3)))));
+                send(
+                    ensemble,
+                    request,
+                    List.of("wchs", "wchc", "wchp").get((int) (request.choice() % 3)))));
   }
 
-  private static String send(MaintenanceAction.Request request, String word) throws IOException {
-    return accepted(word, ServerWord.send(request.node().host(), request.node().port(), word));
+  private static String send(Ensemble ensemble, MaintenanceAction.Request request, String word)
+      throws IOException {
+    return accepted(word, ensemble.send(request.node().host(), request.node().port(), word));
   }
 
   /** A server refuses a word with a sentence, and has at least a line break for any other. */

@@ -4,27 +4,25 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.machine.Machine;
-import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Claims;
-import dev.assay.core.system.Clients;
 import dev.assay.core.system.Launcher;
 import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import dev.assay.systems.zookeeper.client.Reconfig;
 import dev.assay.systems.zookeeper.client.ServerJvm;
-import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
-import dev.assay.systems.zookeeper.client.ZooKeeperSession;
+import dev.assay.systems.zookeeper.client.ZooKeeperClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,21 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** ZooKeeper's released server, one JVM for each node. */
 public final class ZooKeeperSystem
-    implements SystemProvider,
-        Launcher,
-        StatusProbe,
-        Clients.Sessions,
-        Abilities.Containers,
-        Abilities.KnownIssues {
+    implements SystemProvider, Launcher, StatusProbe, Abilities.Containers, Abilities.KnownIssues {
   /**
    * A server reports only its last zxid, whose upper half is the epoch. A new leader sets it a
    * moment after it begins to serve, and a snapshot or a reload may lower it.
@@ -101,6 +91,7 @@ public final class ZooKeeperSystem
           "jdk.unsupported");
 
   private final ServerJars supplied;
+  private final Ensemble ensemble = new Ensemble();
 
   /** The started nodes as {@code reconfig} takes them: it refuses a line without a client port. */
   private final Map<String, String> lines = new ConcurrentHashMap<>();
@@ -137,6 +128,7 @@ public final class ZooKeeperSystem
   @Override
   public SystemDefinition define(Map<String, String> settings) {
     var _ = ServerJvm.options(settings);
+    ensemble.configure(settings, /* sasl= */ true);
     long failover = Math.max(FAILOVER_MILLIS, ZooCfgWriter.failoverMillis(settings));
     ServerDefinition server =
         new ServerDefinition(name(), this, this, new Claims(RECOVERY_MILLIS, failover))
@@ -144,16 +136,19 @@ public final class ZooKeeperSystem
             .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
             .with(Abilities.UntestedSecurity.class, ZooCfgWriter::isUntestedSecurity)
             .with(Abilities.KnownIssues.class, this)
+            .with(
+                Abilities.SharedLogin.class,
+                Abilities.SharedLogin.when(SecureSetting.isOn(settings)))
             .with(ClaimedInvariants.class, INVARIANTS)
             .with(Abilities.Tunable.class, new ZooKeeperTuning())
-            .withActions(ZooKeeperActions.all())
+            .withActions(ZooKeeperActions.all(ensemble))
             .with(LeaseClaims.class, LeaseClaims.OF_SESSIONS)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))
             .with(Abilities.Upgrade.class, new Abilities.Upgrade(Map.of(), VERSION_LINE));
     boolean old = version(settings).matches("3\\.[0-5]\\..*");
     return new SystemDefinition(
         new Reconfig(node -> lines.getOrDefault(node.name(), "")).offeredBy(server, settings),
-        old ? new OldClients(this) : this);
+        new ZooKeeperClients(ensemble, !old));
   }
 
   /**
@@ -253,6 +248,9 @@ public final class ZooKeeperSystem
         plan.name(),
         address(plan, plan.name()) + ";" + host(plan, plan.name()) + ":" + plan.clientPort());
 
+    if (jars.version().orElse("").startsWith("3.4.")) {
+      ensemble.lackCreate2();
+    }
     // ZooKeeper keeps the members only in its configuration files, which it rewrites.
     Path rewritten = plan.folder().resolve("zoo.cfg");
     boolean keeps =
@@ -260,17 +258,7 @@ public final class ZooKeeperSystem
             && Files.exists(plan.folder().resolve(EPOCH_FILE))
             && Files.exists(rewritten);
     Path configuration = keeps ? rewritten : ZooCfgWriter.write(plan.folder(), configuration(plan));
-    try {
-      Files.createDirectories(data(plan));
-      Path id = data(plan).resolve("myid");
-      if (id.toFile().length() == 0) {
-        // Synced, so that a server can be started by hand on the data of a power loss.
-        Files.writeString(
-            id, plan.number() + "\n", StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    writeId(plan);
     List<String> words = new ArrayList<>();
     words.add(Path.of(java, "bin", "java").toString());
     words.addAll(ServerJvm.options(plan.settings()));
@@ -283,9 +271,38 @@ public final class ZooKeeperSystem
       words.add("-DsocksNonProxyHosts=");
     }
     words.addAll(LOGGING);
+    words.addAll(login(plan));
     words.addAll(jars.logging(plan.folder()));
     words.addAll(List.of("-cp", classPath, MAIN, configuration.toString()));
     return new Command(words, Map.of());
+  }
+
+  private static void writeId(NodePlan plan) {
+    try {
+      Files.createDirectories(data(plan));
+      Path id = data(plan).resolve("myid");
+      if (id.toFile().length() == 0) {
+        // Synced, so that a server can be started by hand on the data of a power loss.
+        Files.writeString(
+            id, plan.number() + "\n", StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The JVM's option that names the clients' account, if they need one. */
+  private static List<String> login(NodePlan plan) {
+    if (!SecureSetting.isOn(plan.settings())) {
+      return List.of();
+    }
+    String account =
+        "Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_%s=\"%s\"; };\n"
+            .formatted(SecureSetting.USER, SecureSetting.PASSWORD);
+    return List.of(
+        // That mode allows only Kerberos.
+        "-Dzookeeper.fips-mode=false",
+        "-Djava.security.auth.login.config=" + SecureSetting.write(plan, "jaas.conf", account));
   }
 
   private static Path data(NodePlan plan) {
@@ -306,6 +323,12 @@ public final class ZooKeeperSystem
     keys.put("admin.enableServer", "false");
     keys.put("4lw.commands.whitelist", "srvr,ruok,mntr," + ZooKeeperActions.WORDS);
     plan.numbers().forEach((node, number) -> keys.put("server." + number, address(plan, node)));
+    if (SecureSetting.isOn(plan.settings())) {
+      ZooCfgWriter.secure(plan, keys);
+      keys.put("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+      keys.put("authProvider.sasl", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
+      keys.put("sessionRequireClientSASLAuth", "true");
+    }
     Map<String, String> settings = new TreeMap<>(plan.settings());
     settings.remove(ServerJars.SETTING);
     return ZooCfgWriter.merged(keys, USUAL, settings);
@@ -329,7 +352,7 @@ public final class ZooKeeperSystem
    */
   @Override
   public NodeStatus status(NodePlan plan) {
-    NodeStatus status = ServerWord.ask(LOOPBACK, plan.clientPort());
+    NodeStatus status = ensemble.status(LOOPBACK, plan.clientPort());
     long epoch = status.serves() ? epoch(plan, status.epoch()) : status.epoch();
     return new NodeStatus(
         status.reachable(), status.mode(), epoch, status.detail(), status.state());
@@ -353,54 +376,7 @@ public final class ZooKeeperSystem
   /** Omits the epoch, since {@code srvr} may report that of the last change. */
   @Override
   public NodeStatus statusOf(String host, int port) {
-    NodeStatus status = ServerWord.ask(host, port);
+    NodeStatus status = ensemble.status(host, port);
     return new NodeStatus(status.reachable(), status.mode(), -1, status.detail(), status.state());
-  }
-
-  @Override
-  public Set<String> specialWorkloads() {
-    return Set.of("watch-persistent");
-  }
-
-  @Override
-  public int largestValue(Map<String, String> settings) {
-    return Padding.unlessLimited(settings, "jute.maxbuffer", ServerJvm.HEAP);
-  }
-
-  @Override
-  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    int timeout = Math.toIntExact(timeoutMillis);
-    // The first session is opened when all nodes serve, and before any is upgraded.
-    AtomicReference<Optional<Boolean>> old = new AtomicReference<>(Optional.empty());
-    if (Machine.current().isVirtual()) {
-      // There, each session asks for the version itself.
-      return node -> ZooKeeperSession.open(address, node, timeout, /* plainCreate= */ false);
-    }
-    return node -> {
-      boolean plainCreate = old.get().orElseGet(() -> isBefore35(address.apply(node)));
-      old.set(Optional.of(plainCreate));
-      return ZooKeeperSession.open(address, node, timeout, plainCreate);
-    };
-  }
-
-  /** The clients of a release before 3.6, which has no persistent watches. */
-  private record OldClients(Clients.Sessions all) implements Clients.Sessions {
-    @Override
-    public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-      return all.sessions(address, timeoutMillis);
-    }
-
-    @Override
-    public int largestValue(Map<String, String> settings) {
-      return all.largestValue(settings);
-    }
-  }
-
-  private static boolean isBefore35(String address) {
-    int colon = address.lastIndexOf(':');
-    int port = Integer.parseInt(address.substring(colon + 1));
-    return ServerWord.ask(address.substring(0, colon), port)
-        .detail()
-        .startsWith(VERSION_LINE + "3.4.");
   }
 }

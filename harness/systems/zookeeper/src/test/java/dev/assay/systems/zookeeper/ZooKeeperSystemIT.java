@@ -15,6 +15,7 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.system.Topology;
+import dev.assay.systems.zookeeper.client.Ensemble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ final class ZooKeeperSystemIT {
             Topology.of(system, 3, Map.of()), folder, Set.of(), OptionalInt.empty());
     cluster.listen(events::add);
     assertThat(ZooKeeperSystemIT.<String>await(cluster::start)).isEmpty();
-    sessions = system.sessions(cluster::address, 4_000);
+    sessions = new Ensemble().sessions(cluster::address, 4_000);
     allServe();
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
   }

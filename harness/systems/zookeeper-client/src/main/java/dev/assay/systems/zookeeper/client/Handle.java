@@ -62,9 +62,9 @@ final class Handle extends ZooKeeper implements SessionHandle {
   }
 
   @Override
-  public void move(String address) {
+  public void move(Place place) {
     try {
-      updateServerList(address);
+      updateServerList(place.address());
       // The client's thread sleeps until its next ping and misses that its socket was closed. A
       // packet wakes it, and is either lost with the connection or harmless on the next.
       sync("/", (_, _, _) -> {}, null);

@@ -3,6 +3,7 @@ package dev.assay.systems.zookeeper.client;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,9 @@ public record Reconfig(Function<NodePlan, String> line) implements Membership {
 
   /** The server with this ability, or with the advice how to get it. */
   public ServerDefinition offeredBy(ServerDefinition server, Map<String, String> settings) {
+    if (SecureSetting.isOn(settings)) {
+      return server.without("its client has no TLS; omit --set secure", ActionKind.MEMBERSHIP);
+    }
     return isEnabled(settings)
         ? server.with(Membership.class, this)
         : server.without("it needs --set " + ENABLED + "=true", ActionKind.MEMBERSHIP);
@@ -78,7 +82,7 @@ public record Reconfig(Function<NodePlan, String> line) implements Membership {
   }
 
   private static String call(NodePlan node, Call call) throws IOException, InterruptedException {
-    if (!ServerWord.ask("127.0.0.1", node.clientPort()).serves()) {
+    if (!new Ensemble().status("127.0.0.1", node.clientPort()).serves()) {
       throw new IOException(node.name() + " is not serving");
     }
     ZKClientConfig config = new ZKClientConfig();

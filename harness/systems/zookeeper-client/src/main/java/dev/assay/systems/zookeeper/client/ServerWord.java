@@ -1,11 +1,11 @@
 package dev.assay.systems.zookeeper.client;
 
 import dev.assay.core.machine.Machine;
-import dev.assay.core.run.ErrorText;
+import dev.assay.core.machine.Sockets;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
@@ -14,26 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Sends the four-letter word {@code srvr} and parses the response. */
-public final class ServerWord {
+final class ServerWord {
   private static final int LIMIT_MILLIS = 1_000;
   private static final int SIZE_MAXIMUM = 64 << 10;
 
   private ServerWord() {}
 
-  /** Blocks for about a second at most. */
-  public static NodeStatus ask(String host, int port) {
-    try {
-      return parse(send(host, port, "srvr"));
-    } catch (IOException e) {
-      return new NodeStatus(false, "", -1, ErrorText.message(e));
-    }
-  }
-
   /** The answer to any four-letter word; blocks for about a second at most. */
-  public static String send(String host, int port, String word) throws IOException {
+  static String send(String host, int port, String word, ClientSecurity security)
+      throws IOException {
     long deadline = Machine.current().nanos() + LIMIT_MILLIS * 1_000_000L;
-    try (Socket socket = Machine.current().socket()) {
-      socket.connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
+    try (Socket plain = Sockets.connect(host + ":" + port, LIMIT_MILLIS)) {
+      Socket socket = security.secured(plain, host);
       socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
       byte[] answer = new byte[SIZE_MAXIMUM];
       int length = 0;

@@ -9,6 +9,9 @@ import java.util.function.Consumer;
  * the order in which it received them.
  */
 interface SessionHandle {
+  /** Where to connect, and the name that a certificate there must have. */
+  record Place(String address, String host) {}
+
   /** Sends any request but a move or an end. */
   void send(Request request, Consumer<Reply> completion);
 
@@ -16,7 +19,7 @@ interface SessionHandle {
    * Drops the connection and resumes the session at that address. The client restores its watches
    * there; a server that is behind the client refuses it.
    */
-  void move(String address);
+  void move(Place place);
 
   boolean isConnected();
 

@@ -113,7 +113,7 @@ record WireCalls(int type, @Nullable Record body, Decoder decoder) {
 
   private static WireCalls create(Request.Create create, boolean plain) {
     Record body = Calls.part(create).toRequestRecord();
-    if (plain) {
+    if (plain && create.mode() != Mode.TTL && create.mode() != Mode.CONTAINER) {
       return new WireCalls(
           OpCode.create,
           body,

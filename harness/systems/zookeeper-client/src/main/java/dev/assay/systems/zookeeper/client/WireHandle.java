@@ -1,39 +1,26 @@
 package dev.assay.systems.zookeeper.client;
 
 import dev.assay.core.machine.Machine;
-import dev.assay.core.machine.Sockets;
 import dev.assay.core.run.ErrorText;
-import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import org.apache.jute.BinaryInputArchive;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.InputArchive;
-import org.apache.jute.Record;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.OpCode;
-import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectRequest;
 import org.apache.zookeeper.proto.ReplyHeader;
 import org.apache.zookeeper.proto.RequestHeader;
@@ -41,45 +28,45 @@ import org.apache.zookeeper.proto.WatcherEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for virtual time, where the library's threads and sockets cannot be used. It has the
- * library's timeouts. The threads of a virtual {@link Machine} never run at once, so it needs no
- * lock.
+ * A client for virtual time, where the library's threads and sockets cannot be used, and for TLS
+ * and logins. It has the library's timeouts. One thread connects and reads, and never holds this
+ * object's lock while it calls the watcher or a completion.
  */
 final class WireHandle implements SessionHandle {
   private static final int EVENT = -1;
   private static final int PING = -2;
-  private static final int PROOF = -4;
   private static final int RESTORE = -8;
-  private static final int LONGEST_PACKET = 16 << 20;
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final long MILLISECOND = 1_000_000;
 
   private final Machine machine = Machine.current();
   private final Watcher watcher;
-
+  private final ClientSecurity security;
+  private final Dialect dialect;
   private final WireWatches watches = new WireWatches();
-  private final List<AuthPacket> proofs = new ArrayList<>();
-  private final Deque<Sent> pending = new ArrayDeque<>();
-  private String address;
-  private @Nullable Socket socket;
-  private String status = "";
-  private boolean connected;
-  private boolean stopped;
-  private boolean ending;
-  private long session;
+  private final List<Request.Prove> proofs = new ArrayList<>();
+  private final Queue<Sent> pending = new ConcurrentLinkedQueue<>();
+  private volatile Place place;
+  private volatile @Nullable WireSocket socket;
+  private volatile boolean connected;
+  private volatile boolean stopped;
+  private volatile boolean ending;
+  private volatile long session;
+  private volatile int timeoutMillis;
   private byte[] password = new byte[16];
-  private int timeoutMillis;
   private long zxid;
   private int lastId;
   private long heard;
 
   private record Sent(int id, @Nullable Request request, WireCalls call, Consumer<Reply> to) {}
 
-  WireHandle(String address, int timeoutMillis, Watcher watcher) {
-    this.address = address;
+  WireHandle(
+      Place place, int timeoutMillis, Watcher watcher, ClientSecurity security, Dialect dialect) {
+    this.place = place;
     this.timeoutMillis = timeoutMillis;
     this.watcher = watcher;
-
+    this.security = security;
+    this.dialect = dialect;
     this.heard = machine.nanos();
     var _ = machine.start(this::run);
   }
@@ -91,14 +78,7 @@ final class WireHandle implements SessionHandle {
   private void run() {
     try {
       while (!stopped && timeoutMillis > 0 && !isSilentTooLong()) {
-        if (status.isEmpty()) {
-          InetSocketAddress server = Sockets.address(address);
-          NodeStatus answer = ServerWord.ask(server.getHostString(), server.getPort());
-          status = answer.serves() ? answer.detail() : "";
-        }
-        if (!stopped) {
-          serveOneConnection();
-        }
+        serveOneConnection();
         machine.sleep(stopped || timeoutMillis <= 0 ? Duration.ZERO : PAUSE);
       }
     } catch (InterruptedException _) {
@@ -112,24 +92,25 @@ final class WireHandle implements SessionHandle {
   }
 
   private void serveOneConnection() {
-    try (Socket opened = machine.socket()) {
+    try (WireSocket opened = new WireSocket()) {
+      // A move or a stop after this line closes the socket, and an earlier one is seen below.
       socket = opened;
-      opened.connect(Sockets.address(address), timeoutMillis);
-      opened.setSoTimeout(timeoutMillis);
-      DataInputStream in = new DataInputStream(new BufferedInputStream(opened.getInputStream()));
-      if (greet(in)) {
-        opened.setSoTimeout(timeoutMillis * 2 / 3);
+      if (!stopped && greet(opened, place)) {
+        opened.limitReads(timeoutMillis * 2 / 3);
         ping(opened);
         while (!opened.isClosed()) {
-          receive(packet(in));
+          receive(opened.read());
         }
       }
     } catch (IOException _) {
       // The pending requests report it.
     }
-    boolean was = connected;
-    connected = false;
-    stopped |= ending;
+    boolean was;
+    synchronized (this) {
+      was = connected;
+      connected = false;
+      stopped = stopped || ending;
+    }
     while (!pending.isEmpty()) {
       pending.remove().to.accept(new Reply.Unknown(Code.CONNECTIONLOSS.name()));
     }
@@ -139,48 +120,41 @@ final class WireHandle implements SessionHandle {
   }
 
   /** Returns false if the session has expired. */
-  private boolean greet(DataInputStream in) throws IOException {
-    write(new ConnectRequest(0, zxid, timeoutMillis, session, password, false), null);
-    InputArchive answer = packet(in);
-    var _ = answer.readInt("version");
-    timeoutMillis = answer.readInt("timeout");
+  private boolean greet(WireSocket opened, Place to) throws IOException {
+    var request = new ConnectRequest(0, zxid, timeoutMillis, session, password, false);
+    WireSocket.Welcome welcome = opened.connect(to.address(), to.host(), security, request);
+    heard = machine.nanos();
+    timeoutMillis = welcome.timeoutMillis();
     if (timeoutMillis <= 0) {
       return false;
     }
-    session = answer.readLong("session");
-    password = answer.readBuffer("password");
-    connected = true;
-    proofs.forEach(proof -> write(new RequestHeader(PROOF, OpCode.auth), proof));
-    watches
-        .restoring(zxid)
-        .ifPresent(it -> write(new RequestHeader(RESTORE, it.type()), it.body()));
+    session = welcome.session();
+    password = welcome.password();
+    Dialect.logIn(opened, security, dialect.sasl());
+    synchronized (this) {
+      proofs.forEach(proof -> opened.prove(proof.user(), proof.password()));
+      watches
+          .restoring(zxid)
+          .ifPresent(it -> opened.write(new RequestHeader(RESTORE, it.type()), it.body()));
+      connected = true;
+    }
     tell(KeeperState.SyncConnected);
     return true;
   }
 
-  private void ping(Socket own) {
+  private void ping(WireSocket own) {
     machine.after(
         Duration.ofMillis(timeoutMillis / 3),
         () -> {
           if (!own.isClosed()) {
-            write(new RequestHeader(PING, OpCode.ping), null);
+            own.write(new RequestHeader(PING, OpCode.ping), null);
             ping(own);
           }
         });
   }
 
-  private InputArchive packet(DataInputStream in) throws IOException {
-    int length = in.readInt();
-    if (length < 0 || length > LONGEST_PACKET) {
-      throw new IOException("a packet of " + length + " bytes");
-    }
-    byte[] bytes = new byte[length];
-    in.readFully(bytes);
-    heard = machine.nanos();
-    return BinaryInputArchive.getArchive(new ByteArrayInputStream(bytes));
-  }
-
   private void receive(InputArchive in) throws IOException {
+    heard = machine.nanos();
     ReplyHeader header = WireCalls.read(in, new ReplyHeader());
     if (header.getXid() == EVENT) {
       WatchedEvent event =
@@ -203,29 +177,6 @@ final class WireHandle implements SessionHandle {
     }
   }
 
-  /** The driver calls this too, and must not wait. */
-  private void write(Record head, @Nullable Record body) {
-    Socket current = Objects.requireNonNull(socket);
-    var _ =
-        machine.start(() -> {
-          try {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            BinaryOutputArchive out = BinaryOutputArchive.getArchive(bytes);
-            out.writeInt(0, "length");
-            head.serialize(out, "");
-            if (body != null) {
-              body.serialize(out, "");
-            }
-            byte[] packet = bytes.toByteArray();
-            current
-                .getOutputStream()
-                .write(ByteBuffer.wrap(packet).putInt(packet.length - 4).array());
-          } catch (IOException _) {
-            // The reader finds the connection broken too.
-          }
-        });
-  }
-
   @Override
   public void send(Request request, Consumer<Reply> completion) {
     try {
@@ -234,55 +185,58 @@ final class WireHandle implements SessionHandle {
       completion.accept(new Reply.NotDone(ErrorText.message(e)));
       return;
     }
-    if (request instanceof Request.Prove(String user, String secret)) {
-      proofs.add(
-          new AuthPacket(0, "digest", (user + ":" + secret).getBytes(StandardCharsets.UTF_8)));
-      write(new RequestHeader(PROOF, OpCode.auth), proofs.getLast());
+    if (request instanceof Request.Prove proof) {
+      prove(proof);
       completion.accept(new Reply.Done(null, null, null));
-    } else {
-      send(
-          new Sent(
-              ++lastId,
-              request,
-              WireCalls.of(request, status.contains(" version: 3.4.")),
-              completion));
+    } else if (!sent(request, WireCalls.of(request, dialect.plainCreate()), completion)) {
+      completion.accept(new Reply.NotDone("not connected"));
     }
   }
 
-  private void send(Sent sent) {
-    pending.add(sent);
-    write(new RequestHeader(sent.id, sent.call.type()), sent.call.body());
+  private synchronized void prove(Request.Prove proof) {
+    proofs.add(proof);
+    if (connected) {
+      Objects.requireNonNull(socket).prove(proof.user(), proof.password());
+    }
+  }
+
+  /** False if the connection has just ended. */
+  private synchronized boolean sent(@Nullable Request request, WireCalls call, Consumer<Reply> to) {
+    if (connected) {
+      pending.add(new Sent(++lastId, request, call, to));
+      Objects.requireNonNull(socket).write(new RequestHeader(lastId, call.type()), call.body());
+    }
+    return connected;
   }
 
   @Override
   public void end(Consumer<Reply> answer) {
     ending = true;
-    send(new Sent(++lastId, null, WireCalls.bare(OpCode.closeSession, null, null), answer));
-  }
-
-  @Override
-  public void move(String target) {
-    address = target;
-    disconnect();
-  }
-
-  private void disconnect() {
-    try (Socket _ = socket) {
-      // Closing wakes the reader.
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (!sent(null, WireCalls.bare(OpCode.closeSession, null, null), answer)) {
+      answer.accept(new Reply.Unknown(Code.CONNECTIONLOSS.name()));
     }
   }
 
   @Override
-  public boolean isConnected() {
-    return connected && !ending && socket != null && !socket.isClosed();
+  public void move(Place target) {
+    place = target;
+    disconnect();
   }
 
-  /** A move closes any connection that is under way. */
+  private void disconnect() {
+    Optional.ofNullable(socket).ifPresent(WireSocket::close);
+  }
+
+  @Override
+  public boolean isConnected() {
+    WireSocket current = socket;
+    return connected && !ending && current != null && !current.isClosed();
+  }
+
+  /** A move closes any connection that is under way, whose event may still arrive. */
   @Override
   public boolean isWhereItShallBe() {
-    return true;
+    return !Objects.requireNonNull(socket).isClosed();
   }
 
   @Override

@@ -2,11 +2,14 @@ package dev.assay.systems.zookeeper.client;
 
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SettingNumber;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.SecureSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,8 +37,30 @@ public final class ZooCfgWriter {
     return Math.max(FAILOVER_MILLIS, SILENCES * silence);
   }
 
-  /** Only TLS between the servers can be tested, and only if it is switched on. */
+  /**
+   * Replaces the plain port for clients by one with mutual TLS, which the servers then use among
+   * themselves too.
+   */
+  public static void secure(NodePlan plan, Map<String, String> keys) {
+    keys.put("secureClientPortAddress", keys.remove("clientPortAddress"));
+    keys.put("secureClientPort", keys.remove("clientPort"));
+    keys.put("sslQuorum", "true");
+    String identity = SecureSetting.identity(plan).toString();
+    String authority = SecureSetting.authority(plan).toString();
+    for (String side : List.of("ssl.", "ssl.quorum.")) {
+      keys.put(side + "keyStore.location", identity);
+      keys.put(side + "trustStore.location", authority);
+      keys.put(side + "clientAuth", "need");
+    }
+    // A client's certificate names no host.
+    keys.put("ssl.hostnameVerification", "false");
+  }
+
+  /** Without {@link #secure}, only TLS between the servers can be tested. */
   public static boolean isUntestedSecurity(String key, Map<String, String> settings) {
+    if (SecureSetting.isOn(settings)) {
+      return false;
+    }
     if (key.endsWith(".password")) {
       // The store's location is the better key to report.
       return false;
@@ -58,7 +83,7 @@ public final class ZooCfgWriter {
     Map<String, String> keys = new LinkedHashMap<>(decided);
     keys.putAll(new TreeMap<>(usual));
     settings.forEach((key, value) -> {
-      if (!value.isBlank() && !key.equals(ServerJvm.HEAP)) {
+      if (!value.isBlank() && !key.equals(ServerJvm.HEAP) && !key.equals(SecureSetting.KEY)) {
         keys.put(key, value);
       }
     });

@@ -16,10 +16,10 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session through ZooKeeper's official client, or on virtual time a {@link WireHandle}, pinned to
- * one address at a time. It reconnects automatically but never resends: operations in flight on a
- * broken connection are unknown. After the session ends, the next request opens a new one with a
- * new handle.
+ * A session through ZooKeeper's official client, or on virtual time or with credentials a {@link
+ * WireHandle}, pinned to one address at a time. It reconnects automatically but never resends:
+ * operations in flight on a broken connection are unknown. After the session ends, the next request
+ * opens a new one with a new handle.
  *
  * <p>Replies and events arrive in one order on the handle's event thread. Mutable state is guarded
  * by this object's lock, and no listener is called under it.
@@ -34,7 +34,7 @@ public final class ZooKeeperSession implements Coordination {
   private final Machine machine = Machine.current();
   private final Function<String, String> address;
   private final int timeoutMillis;
-  private final boolean plainCreate;
+  private final Ensemble ensemble;
   private final ArrayDeque<Open> waiting = new ArrayDeque<>();
   private String node;
   private State state = State.OVER;
@@ -66,10 +66,7 @@ public final class ZooKeeperSession implements Coordination {
     private Runnable whenStopped = () -> {};
 
     private Life() throws IOException {
-      handle =
-          machine.isVirtual()
-              ? new WireHandle(address.apply(node), timeoutMillis, this)
-              : Handle.open(address.apply(node), timeoutMillis, this, plainCreate);
+      handle = ensemble.open(place(), timeoutMillis, this);
     }
 
     @Override
@@ -105,22 +102,23 @@ public final class ZooKeeperSession implements Coordination {
   }
 
   private ZooKeeperSession(
-      Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
-    this.plainCreate = plainCreate;
+      Ensemble ensemble, Function<String, String> address, String node, int timeoutMillis) {
+    this.ensemble = ensemble;
     this.address = address;
     this.node = node;
     this.timeoutMillis = timeoutMillis;
   }
 
-  /**
-   * Connects in the background. {@code address} gives the address of a node. {@code plainCreate} is
-   * for old servers, such as 3.4, whose create returns no stat.
-   */
-  public static Coordination open(
-      Function<String, String> address, String node, int timeoutMillis, boolean plainCreate) {
-    ZooKeeperSession session = new ZooKeeperSession(address, node, timeoutMillis, plainCreate);
+  /** Connects in the background. */
+  static Coordination open(
+      Ensemble ensemble, Function<String, String> address, String node, int timeoutMillis) {
+    ZooKeeperSession session = new ZooKeeperSession(ensemble, address, node, timeoutMillis);
     session.open();
     return session;
+  }
+
+  private SessionHandle.Place place() {
+    return new SessionHandle.Place(address.apply(node), ensemble.host(node));
   }
 
   /** Opens a session. Its first events wait for the lock. */
@@ -168,7 +166,7 @@ public final class ZooKeeperSession implements Coordination {
     }
     if (!which.handle.isWhereItShallBe()) {
       // The client was already connecting to the old address when the session moved.
-      which.handle.move(address.apply(node));
+      which.handle.move(place());
       return;
     }
     state = State.SERVED;
@@ -269,7 +267,7 @@ public final class ZooKeeperSession implements Coordination {
       open();
     } else if (current != null) {
       state = State.CONNECTING;
-      current.handle.move(address.apply(target));
+      current.handle.move(place());
     }
     machine.after(MOVE_PATIENCE, () -> giveUpMove(open));
   }

@@ -22,7 +22,7 @@ final class ServerWordTest {
   @Test
   void aSilentOrAbsentServerIsUnreachable() {
     assertThat(ServerWord.parse("").reachable()).isFalse();
-    assertThat(ServerWord.ask("127.0.0.1", 1).reachable()).isFalse();
+    assertThat(new Ensemble().status("127.0.0.1", 1).reachable()).isFalse();
   }
 
   @Test

@@ -40,7 +40,8 @@ final class SessionEndTest {
             transport
                 .sessions(() ->
                     node ->
-                        ZooKeeperSession.open(_ -> server.address(), node, timeoutMillis, false))
+                        ZooKeeperSession.open(
+                            new Ensemble(), _ -> server.address(), node, timeoutMillis))
                 .open("n1")) {
       session.listen(told::add);
       server.start();
