@@ -4,7 +4,10 @@
 @param HoldsFigure figure
 !{HoldView view = figure.view();}
 <div class="holders">
-  <p>${view.violation().caption()}</p>
+  <p>
+    ${view.violation().caption()}
+    <a href="#t=${view.violation().time().from() / 1000}">The logs at that time</a>
+  </p>
   <figure class="diagram holds">
     @template.drawing.holds(new HoldDiagram(view))
     <ul class="legend">
@@ -35,7 +38,9 @@
           @for(var period : periods.items())
             <tr>
               <th scope="row" class="number">${period.who()}</th>
-              <td class="number">${Wording.at(period.time().from())}</td>
+              <td class="number">
+                <a href="#t=${period.time().from() / 1000}">${Wording.at(period.time().from())}</a>
+              </td>
               <td class="number">${Wording.at(period.time().to())}</td>
               <td>${Wording.cut(period.text(), 200)}</td>
             </tr>

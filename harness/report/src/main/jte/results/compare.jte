@@ -2,6 +2,7 @@
 !{Comparison comparison = page.comparison();}
 !{var groups = comparison.rows().stream().map(row -> row.group()).distinct().toList();}
 @template.parts.masthead("two " + comparison.things() + " compared", page.above(), sections = @`
+  @if(!comparison.scorecard().columns().isEmpty())<a href="#scorecard">scorecard</a>@endif
   @for(String group : groups)<a href="#${group}">${group}</a>@endfor
 `)
 <main>
@@ -19,13 +20,23 @@
         </article>
       @endfor
     </div>
+    @if(!comparison.outagesText().isEmpty())<p><b>${comparison.outagesText()}</b></p>@endif
     <p class="note">
       ● marks a row in which they differ. A factor is the second value divided by the first.
     </p>
   </section>
+  @if(!comparison.scorecard().columns().isEmpty())
+    <section id="scorecard">
+      <h2>Scorecard</h2>
+      @template.suite.scorecard(page.scorecard())
+    </section>
+  @endif
   @for(String group : groups)
     <section id="${group}">
       <h2 class="group-title">${group}</h2>
+      @if(group.equals(Comparison.OUTAGES))
+        <p class="note">Each value is the median, the worst case and the count.</p>
+      @endif
       <div class="scroll">
         <table class="compared">
           @template.parts.headings("", "First", "Second", "")

@@ -36,7 +36,7 @@
         @for(Build build : section.shown)
           <th scope="col">
             <a href="${Page.link(build.page())}" class="upright" title="${build.name()}">
-              ${SuitesSection.heading(build)}
+              ${section.heading(build)}
             </a>
           </th>
         @endfor

@@ -63,6 +63,7 @@
   <section id="search">
     <h2>The search</h2>
     @template.parts.repeat("Repeat this search", search.command())
+    @if(!found)@template.parts.repeat("Continue it", page.resume())@endif
     @template.parts.notes(search.notes())
     @if(found)
       <details>

@@ -1,6 +1,7 @@
 @import dev.assay.report.page.Page
 @param ExplorePage page
 @param SearchSummary.Finding finding
+@if(!finding.lead().isEmpty())<p class="reason">${finding.lead()}</p>@endif
 <p class="broke"><span class="tag">${finding.name()}</span> ${finding.reason()}</p>
 @if(!finding.exit().isEmpty())@template.suite.lines(finding.exit())@endif
 @if(!finding.waiver().isEmpty())
@@ -17,6 +18,11 @@
 @endif
 !{boolean live = finding.crash().isEmpty();}
 @template.parts.repeat(live ? "Replay" : "Start the cluster on this data", finding.again())
+<p class="note">
+  Elsewhere, @if(!page.pack(finding).isEmpty())give <a href="${page.pack(finding)}">finding.zip</a>
+  to <code>--replay</code>, or @endif run
+  <a href="finding-${finding.number()}.schedule">its schedule</a> with <code>--schedule</code>.
+</p>
 <p class="note">
   Found after ${ExplorePage.lasting(finding.foundMillis())}; ${finding.state()}. @if(
       !finding.report().isEmpty())

@@ -6,6 +6,7 @@
 !{var causes = page.causes();}
 !{boolean unknown = table.verdict() == Verdict.UNKNOWN;}
 @template.parts.masthead("suite, " + table.subject(), Breadcrumbs.above(page.file()), sections = @`
+  <a href="#scorecard">Scorecard</a>
   <a href="#runs">Runs</a>
   @if(!table.situations().isEmpty())<a href="#situations">Situations</a>@endif
   <a href="#faults">Faults</a>
@@ -28,15 +29,25 @@
       @template.parts.fact("Took", Wording.lasting(table.millis() * 1_000_000))
       @template.parts.fact("Time budget", table.budget())
       @template.parts.fact("Seed", "" + table.seed())
+      @if(!table.commit().isEmpty())@template.parts.fact("Commit", table.commit())@endif
     </dl>
     @template.parts.repeat("Repeat this suite", table.command())
   </section>
+  !{boolean several = table.scorecard().columns().size() > 1;}
+  !{gg.jte.Content scorecard = @`
+    <section id="scorecard">
+      <h2>Scorecard</h2>
+      @template.suite.scorecard(table.scorecard())
+    </section>
+  `;}
+  @if(several)${scorecard}@endif
   @for(var cause : causes.entrySet())
     <section class="cause">
       <h2>${Wording.capitalized(cause.getKey())}</h2>
       @template.suite.cases(cause.getValue(), "Workload and faults", "Run")
     </section>
   @endfor
+  @if(!several)${scorecard}@endif
   <section id="runs">
     <h2>${causes.isEmpty() ? "Runs" : "The other runs"}</h2>
     @template.suite.cases(page.others(), "Workload and faults", "Run")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.compatibility.AssayCall;
 import dev.assay.report.suite.ExplorePage;
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.SuitePage;
@@ -85,6 +86,7 @@ final class SampleTest {
             List.of(),
             List.of(),
             List.of(new SituationRow("", "", "", true, 1, "", List.of())),
+            Scorecard.NONE,
             List.of(),
             Map.of()),
         fresh);

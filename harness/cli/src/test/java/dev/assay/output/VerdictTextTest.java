@@ -98,7 +98,7 @@ final class VerdictTextTest {
             judgement,
             1,
             Optional.empty(),
-            new RunSample(Map.of(), missed));
+            new RunSample(Map.of(), missed, List.of(), List.of()));
     assertThat(text(run))
         .startsWith(
             """

@@ -255,7 +255,11 @@ public interface Backend {
     Map<ActionKind, String> why = new TreeMap<>();
     if (!tested.clients().arePrograms()) {
       Stream.of(ActionKind.CLIENT_PAUSE, ActionKind.CLIENT_KILL, ActionKind.CLIENT_CLOCK_JUMP)
-          .forEach(kind -> why.put(kind, "only a client program has a process of its own"));
+          .forEach(kind ->
+              why.put(
+                  kind,
+                  "it needs a client program (--file or --client); a built-in client can get"
+                      + " client-cut"));
     }
     if (!tested.server().lease().isClaimed()) {
       ActionKind.on(FaultKind.Track.CLIENTS)

@@ -8,6 +8,7 @@ import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.Features;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
@@ -154,16 +155,15 @@ public final class FaultSchedule {
    * This test with the schedule's faults, and with its {@link #notices}. An older schedule must
    * keep its course, so the run has only the extras that it names. The exception is a user's
    * client, which has declared their operations, under a schedule that leaves the load open; every
-   * schedule that Assay saves has a rate.
+   * schedule that Assay saves has a rate. It also has a number of nodes; all others get probes.
    */
   public TestDefinition in(TestDefinition test, boolean usersClient) {
     RunSpec spec =
         usersClient && !keys.containsKey("rate")
             ? test.spec()
             : test.spec().withVariety(test.spec().variety().withExtras(List.of()));
-    TestDefinition scripted =
-        test.with(on(spec, test.nodeGroups(), ClientSteps.meant(steps, test)));
-    Set<String> features = new LinkedHashSet<>();
+    TestDefinition scripted = test.with(probed(spec, test));
+    Set<String> features = new LinkedHashSet<>(List.of(Features.PROBES));
     if (test.workload() instanceof BuiltInWorkload ours) {
       features.addAll(ours.features());
       features.addAll(ours.extras());
@@ -182,6 +182,15 @@ public final class FaultSchedule {
               .formatted(name, Variety.VALUE_BYTES, bytes));
     }
     return scripted.withNotice(String.join("\n", notices));
+  }
+
+  private ScriptedRun probed(RunSpec spec, TestDefinition test) {
+    ScriptedRun run = on(spec, test.nodeGroups(), ClientSteps.meant(steps, test));
+    boolean saved = keys.containsKey("rate") && keys.containsKey("nodes");
+    Variety variety = run.spec().variety();
+    return saved || !test.spec().variety().probes()
+        ? run
+        : new ScriptedRun(run.spec().withVariety(variety.withProbes(true)), run.plan());
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.run.LeftOutFaults;
 import dev.assay.checker.run.StretchPace;
+import dev.assay.checker.situation.OutageRow;
 import dev.assay.checker.situation.RunSample;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.Guarantee;
@@ -100,6 +101,10 @@ public record RunResult(
     return description.spec();
   }
 
+  public List<OutageRow> outages() {
+    return OutageRow.of(sample.outages());
+  }
+
   public Untested untested() {
     return Untested.of(judgement.verdict(), judgement.guarantees(), sample);
   }
@@ -140,7 +145,8 @@ public record RunResult(
   public void write(List<Entry> history, String command) {
     ReportInput input = input(history, command);
     try {
-      Files.writeString(files.verdict(), JudgementJson.toLine(judgement, unavailable()) + "\n");
+      Files.writeString(
+          files.verdict(), JudgementJson.toLine(judgement, unavailable(), outages()) + "\n");
       Files.writeString(files.summary(), RunMarkdown.of(input));
       JUnitXml.write(input, description.started(), files.junit());
       TraceWriter.write(input, files.trace());
@@ -288,6 +294,7 @@ public record RunResult(
             .toList();
     json.put("guarantees", checked);
     json.put("untested", untested());
+    json.put("outages", JudgementJson.outages(outages()));
     json.put("seed", spec().seed());
     json.put(
         "faults",

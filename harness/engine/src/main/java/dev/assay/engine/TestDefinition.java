@@ -11,6 +11,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
 import dev.assay.history.fault.FaultKind;
@@ -18,6 +19,7 @@ import dev.assay.nemesis.ClientFaultDraws;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.description.DescribedSecrets;
 import dev.assay.workloads.BuiltInWorkload;
+import dev.assay.workloads.RegisterWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,8 +163,26 @@ public record TestDefinition(
         && !offersLeases()) {
       extras.add(BuiltInWorkload.LEASES);
     }
-    tuned = tuned.withVariety(tuned.variety().withExtras(extras));
+    tuned = tuned.withVariety(tuned.variety().withExtras(extras).withProbes(sendsProbes()));
     return new TestDefinition(tuned, system, hosting, trimmed, faults, rerun, state);
+  }
+
+  /**
+   * Probes need a register that fails over with the workload's data. They would break the
+   * consecutive revisions that a workload may expect, and tell nothing new about a lock.
+   */
+  private boolean sendsProbes() {
+    Clients clients = system.clients();
+    return spec.variety().probes()
+        && workload instanceof BuiltInWorkload ours
+        && !ours.hasHolders()
+        && ours.calls() != BuiltInWorkload.Calls.REVISIONS
+        && spec.own().endpoints().isEmpty()
+        && Sharding.of(system).isEmpty()
+        && (ours instanceof RegisterWorkload
+            || clients instanceof Clients.Sessions
+            || (clients.arePrograms()
+                && clients.operations().containsAll(List.of("read", "write"))));
   }
 
   /** Whether the user has claimed a lease. */

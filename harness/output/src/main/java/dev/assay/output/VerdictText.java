@@ -11,6 +11,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.StillBroken;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.RunResult;
+import dev.assay.report.text.OutageLines;
 import dev.assay.report.text.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
@@ -67,6 +68,7 @@ public final class VerdictText {
     }
     printCounts(judgement, out);
     if (!tried) {
+      OutageLines.of(checked.outages()).forEach(out::println);
       checked.pace().ifPresent(pace -> out.println("  pace: " + TerminalText.line(pace.text())));
       checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
     }

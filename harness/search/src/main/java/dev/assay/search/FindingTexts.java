@@ -83,6 +83,7 @@ final class FindingTexts {
         finding.confirmedMillis(),
         found.sentences(),
         found.notes(),
+        found.lead(),
         finding.exitLines());
   }
 

@@ -80,14 +80,17 @@ public record FailedSeeds(List<PlannedRun> runs) {
   }
 
   private static boolean asked(SuiteRequest request, RunSpec spec) {
-    RunSpec base = request.base();
+    return request.workloads().contains(spec.workload())
+        && request.systems().stream()
+            .anyMatch(it -> isLike(request, request.base(it), spec) && possible(it, spec));
+  }
+
+  private static boolean isLike(SuiteRequest request, RunSpec base, RunSpec spec) {
     return spec.cluster().equals(base.cluster())
         && spec.bug().equals(base.bug())
-        && request.workloads().contains(spec.workload())
         && spec.nodes() == base.nodes()
         && spec.own().equals(base.own())
-        && request.sizing().matches(spec.settings(), base.settings())
-        && request.systems().stream().anyMatch(tested -> possible(tested, spec));
+        && request.sizing().matches(spec.settings(), base.settings());
   }
 
   /** A fault kind may have been removed since, or be possible only on another machine. */

@@ -21,9 +21,11 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
 import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Part;
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.suite.SuiteMarkdown;
 import dev.assay.report.suite.SuitePage;
 import dev.assay.report.suite.SuiteTable;
+import dev.assay.report.suite.WaitingPage;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -143,6 +145,7 @@ public final class Suite {
       Overtime time, SuitePruning pruning, RunListener listener, Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
     List<SuiteRun> ended = new ArrayList<>();
+    OutputException.unlessWritten(folder, new WaitingPage("suite", command, page())::write);
     ProgressFile file = new ProgressFile(folder);
     Function<SuiteRun, List<SuiteCase>> keep =
         run -> {
@@ -232,14 +235,32 @@ public final class Suite {
             summary.runs().stream().map(run -> run.asCase(this::link)).toList(),
             summary.kinds(),
             situations.table(),
+            scorecard(summary),
             notes,
-            Versions.all());
+            versions());
     ResultFiles.writeJson(folder.resolve("suite.json"), json(summary, table));
     ResultFiles.write(folder.resolve("suite.md"), SuiteMarkdown.of(table));
     OutputException.unlessWritten(
         folder, () -> table.list().writeJUnit(folder.resolve("junit.xml")));
     OutputException.unlessWritten(folder, () -> SuitePage.write(table, page()));
     return table;
+  }
+
+  private Scorecard scorecard(SuiteSummary summary) {
+    String cluster = request.base().cluster();
+    return new Scorecard(
+        request.systems().stream()
+            .map(it ->
+                SystemScore.of(
+                    it, cluster, summary.runs(), situations.table(it.name()), this::link))
+            .toList());
+  }
+
+  private static Map<String, String> versions() {
+    Map<String, String> all = Versions.all();
+    all.put(SuiteTable.TESTED_COMMIT, commit(System.getenv()));
+    all.values().remove("");
+    return all;
   }
 
   /** Fields may be added, never renamed. */
@@ -263,6 +284,7 @@ public final class Suite {
     json.put("kinds", table.kinds().stream().map(Suite::json).toList());
     json.put("notProven", summary.kindsNotProven());
     json.put("situations", table.situations());
+    json.put("scorecard", table.scorecard().columns());
     json.put("notes", table.notes());
     json.put("expiredWaivers", waivers.expired());
     json.put("unusedWaivers", summary.unusedWaivers());

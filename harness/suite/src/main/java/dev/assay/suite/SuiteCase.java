@@ -5,6 +5,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.cover.CoverRun;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +47,7 @@ public record SuiteCase(
   }
 
   static SuiteCase aimed(SuiteRequest request, CoverRun cover, long seed, String name) {
-    RunSpec spec = cover.spec(seed);
+    RunSpec spec = TestSetup.withProbes(cover.spec(seed), request.hosting());
     ScriptedRun script = cover.on(spec, Descriptions.nodeGroups(spec));
     var run = new PlannedRun(script.spec(), script.faultWords(), script.plan());
     return new SuiteCase(run, name, subject(request, run, name), false, cover);

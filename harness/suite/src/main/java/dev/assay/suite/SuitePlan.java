@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans a suite's runs. A cell is a system, a workload and faults. Each seed derives from the
- * suite's seed, the cell and a number, so removing a cell does not affect the others. Every cell
- * runs once before any runs twice, which preserves breadth when time is short.
+ * suite's seed, the workload, the faults and a number, so removing a cell does not affect the
+ * others. Every cell runs once before any runs twice, which preserves breadth when time is short.
  */
 public record SuitePlan(SuiteRequest request) {
   private static final int CLIENTS = 8;
@@ -148,10 +148,19 @@ public record SuitePlan(SuiteRequest request) {
 
   /** With few workloads each gets several cells, since a run has time for only a few kinds. */
   private List<Cell> paired(SuiteRequest.Tested system, List<String> workloads) {
-    List<String> all = request.pairable(system);
-    Map<String, Set<String>> paired = new FaultPairing(all, new TreeMap<>()).paired(workloads);
+    // All systems get the same pairs, as far as they can have them.
+    List<SuiteRequest.Tested> systems = request.systems();
+    List<String> all =
+        systems.stream().flatMap(it -> request.pairable(it).stream()).distinct().toList();
+    List<String> served =
+        request.workloads().stream()
+            .filter(it -> systems.stream().anyMatch(one -> one.serves(it)))
+            .toList();
+    Map<String, Set<String>> paired = new FaultPairing(all, new TreeMap<>()).paired(served);
+    paired.keySet().retainAll(workloads);
     List<Cell> cells = new ArrayList<>();
     paired.forEach((workload, own) -> {
+      own.retainAll(request.pairable(system));
       for (List<String> some : shares(List.copyOf(own))) {
         cells.add(new Cell(system, workload, system.means().naming(some), some));
       }
@@ -225,30 +234,27 @@ public record SuitePlan(SuiteRequest request) {
   private RunSpec spec(Cell cell, int number) {
     RunSpec fitted = TestSetup.withUsualExtras(fitted(cell, number).spec(), request.hosting());
     RunSpec spec = fitted.withFaultPolicy(fitted.faultPolicy().optionalIf(request.isPaired()));
-    return request.base().own().file().isEmpty()
+    RunSpec base = request.base(cell.system());
+    return base.own().file().isEmpty()
         ? request.sizing().planned(spec, request)
-        : spec.withRate(request.base().rate());
+        : spec.withRate(base.rate());
   }
 
   private FittedRun fitted(Cell cell, int number) {
     Seed seed =
-        new Seed(request.base().seed())
-            .fork("suite")
-            .fork(cell.system().name())
+        request
+            .seed("suite")
             .fork(cell.workload())
             .fork(String.join("+", cell.words()))
             .fork(number);
     long limit = (cell.likeRun() ? RunRequest.DEFAULTS : request.base()).timeLimitMillis();
-    boolean described = !request.base().own().file().isEmpty();
+    RunSpec base = request.base(cell.system());
+    boolean described = !base.own().file().isEmpty();
     long own = seed.random().nextInt(Integer.MAX_VALUE);
     RunSpec spec =
-        request
-            .base()
-            .withSystem(cell.system().name())
-            .withWorkload(cell.workload())
+        base.withWorkload(cell.workload())
             .withFaults(cell.kinds())
-            .withClients(
-                cell.likeRun() || described ? request.base().concurrency() : CLIENTS, 0, limit)
+            .withClients(cell.likeRun() || described ? base.concurrency() : CLIENTS, 0, limit)
             .withSeed(own);
     Workload workload = WorkloadCatalog.find(cell.workload(), spec.own().plugin());
     FaultPolicy usual = cell.system().means().usual();

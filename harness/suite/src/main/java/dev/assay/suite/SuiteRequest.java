@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
 import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.cover.SystemTraits;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.nemesis.DefaultFaults;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a suite.
@@ -65,7 +68,7 @@ public record SuiteRequest(
    * only a run shows whether another server sends datagrams.
    */
   List<String> pairable(Tested system) {
-    boolean builtIn = base.own().file().isEmpty() && base.own().plugin().isEmpty();
+    boolean builtIn = base(system).own().file().isEmpty() && base.own().plugin().isEmpty();
     return possible(system).stream().filter(kind -> !(builtIn && kind.equals(DATAGRAMS))).toList();
   }
 
@@ -73,15 +76,36 @@ public record SuiteRequest(
     return system.fair(FaultKinds.expand(List.of("all"), base.nodes(), system.means()));
   }
 
-  /** A system, its possible faults, and the workloads that it cannot run, with reasons. */
+  /** What all runs of a system share. */
+  RunSpec base(Tested system) {
+    RunSpec own = system.place();
+    return own == null
+        ? base.withSystem(system.name())
+        : own.withTimeLimitMillis(base.timeLimitMillis())
+            .withSeed(base.seed())
+            .withStartDate(base.startDate());
+  }
+
+  /** Every system gets the seeds that the default one would. */
+  Seed seed(String purpose) {
+    return new Seed(base.seed()).fork(purpose).fork(RunRequest.DEFAULTS.system());
+  }
+
+  /**
+   * A system, its possible faults, and the workloads that it cannot run, with reasons.
+   *
+   * @param place its description and settings; null if they are those of the suite's base
+   */
   public record Tested(
       String name,
       FaultKinds.Means means,
       Map<String, String> unserved,
-      @JsonIgnore SystemTraits traits) {
+      @JsonIgnore SystemTraits traits,
+      @JsonIgnore Map<String, String> timeouts,
+      @JsonIgnore @Nullable RunSpec place) {
     /** A system without leases. */
     public Tested(String name, FaultKinds.Means means, Map<String, String> unserved) {
-      this(name, means, unserved, SystemTraits.USUAL);
+      this(name, means, unserved, SystemTraits.USUAL, Map.of(), null);
     }
 
     /** The system and the cluster of a run. */
@@ -90,7 +114,18 @@ public record SuiteRequest(
       Map<String, String> unserved = setup.unserved();
       List<String> served =
           setup.workloads().names().stream().filter(it -> !unserved.containsKey(it)).toList();
-      return new Tested(base.system(), setup.means(base), unserved, setup.traits(base, served));
+      SystemTraits traits = setup.traits(base, served);
+      return new Tested(
+          base.system(), setup.means(base), unserved, traits, TestSetup.timeouts(base), null);
+    }
+
+    /** The same system as one of several, which runs only these workloads of the suite's. */
+    public Tested beside(RunSpec own, List<String> wanted, List<String> all) {
+      Map<String, String> others = new TreeMap<>(unserved);
+      all.stream()
+          .filter(it -> !wanted.contains(it))
+          .forEach(it -> others.putIfAbsent(it, "not among its default workloads"));
+      return new Tested(name, means, others, traits, timeouts, own);
     }
 
     @JsonProperty

@@ -3,24 +3,29 @@ package dev.assay.suite;
 import dev.assay.batch.cover.CoverPlanner;
 import dev.assay.batch.cover.CoverResult;
 import dev.assay.batch.cover.Missing;
+import dev.assay.checker.situation.Situation;
 import dev.assay.checker.situation.SituationTable.Row;
 import dev.assay.checker.situation.SituationTable.Tier;
+import dev.assay.checker.situation.WorkloadJob;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.cover.CoverRun;
 import dev.assay.engine.cover.CoverScope;
+import dev.assay.history.fault.FaultKind;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,6 +40,9 @@ final class SuiteSituations {
   /** In the quick profile, each job has one run with this many situations that are not required. */
   private static final int SAMPLED = 6;
 
+  /** With ten outages of a kind on each side, one outlier hides no doubled timeout. */
+  private static final int FAILOVERS = 10;
+
   private final SuiteRequest request;
   private final Map<String, CoverPlanner> planners = new LinkedHashMap<>();
   private final Map<String, Integer> uses = new HashMap<>();
@@ -45,8 +53,7 @@ final class SuiteSituations {
   SuiteSituations(SuiteRequest request) {
     this.request = request;
     for (SuiteRequest.Tested system : request.systems()) {
-      RunSpec place =
-          request.base().withSystem(system.name()).withFaultPolicy(system.means().usual());
+      RunSpec place = request.base(system).withFaultPolicy(system.means().usual());
       List<String> workloads = request.workloads().stream().filter(system::serves).toList();
       List<String> kinds = new SuitePlan(request).kinds(system);
       var scope = new CoverScope(place, system.traits(), workloads, kinds);
@@ -60,19 +67,49 @@ final class SuiteSituations {
     planners.forEach((system, planner) -> {
       cases.addAll(aimedAt(system, row -> row.tier() == Tier.REQUIRED));
       if (request.faults().isEmpty()) {
-        cases.addAll(aimedAt(system, further(system, planner.coverage.rows())::contains));
+        cases.addAll(aimedAt(system, further(planner.coverage.rows())::contains));
+        failovers(system, planner).ifPresent(cases::add);
       }
     });
     return cases;
   }
 
-  private Set<Row> further(String system, List<Row> rows) {
+  /** A run that removes the leader often enough for two suites to be compared. */
+  private Optional<SuiteCase> failovers(String system, CoverPlanner planner) {
+    List<Row> removals =
+        planner.coverage.rows().stream()
+            .filter(it -> it.tier() == Tier.REQUIRED && isFailover(it.situation()))
+            .map(it -> new Row(it.situation(), Tier.SINGLE, it.kind()))
+            .toList();
+    if (removals.isEmpty()
+        || request.hosting().deterministic()
+        || !request.base().bug().isEmpty()) {
+      return Optional.empty();
+    }
+    RandomGenerator random = seed().fork("failovers").random();
+    List<Row> rows =
+        Collections.nCopies(FAILOVERS, removals).stream().flatMap(List::stream).toList();
+    CoverRun run = planner.repeating(rows, random);
+    return Optional.of(
+        SuiteCase.aimed(request, run, random.nextInt(Integer.MAX_VALUE), "failovers on " + system));
+  }
+
+  private static boolean isFailover(Situation situation) {
+    return situation.job() == WorkloadJob.REGISTERS
+        && situation.place() == Situation.Place.LEADER
+        && situation.length() == Situation.Length.LONG
+        && List.of(FaultKind.KILL.word(), FaultKind.PARTITION.word()).contains(situation.fault());
+  }
+
+  private Set<Row> further(List<Row> rows) {
     if (request.profile() == Profile.FULL) {
       return Set.copyOf(rows);
     }
     List<Row> singles = new ArrayList<>(rows);
     singles.removeIf(row -> row.tier() != Tier.SINGLE);
-    Collections.shuffle(singles, seed(system).fork("sample").random());
+    // Systems with different tables still agree on the rows that they share.
+    singles.sort(
+        Comparator.comparingLong(row -> seed().fork(row.situation().id()).random().nextLong()));
     return singles.stream()
         .collect(Collectors.groupingBy(row -> row.situation().job()))
         .values()
@@ -85,7 +122,7 @@ final class SuiteSituations {
     CoverPlanner planner = planner(system);
     List<SuiteCase> cases = new ArrayList<>();
     while (true) {
-      RandomGenerator random = seed(system).fork(uses.merge(system, 1, Integer::sum)).random();
+      RandomGenerator random = seed().fork(uses.merge(system, 1, Integer::sum)).random();
       CoverRun run = planner.next(wanted, request.workloads(), _ -> true, random).orElse(null);
       if (run == null) {
         return cases;
@@ -108,8 +145,8 @@ final class SuiteSituations {
     return use == 1 ? name : name + " #" + use;
   }
 
-  private Seed seed(String system) {
-    return new Seed(request.base().seed()).fork("situations").fork(system);
+  private Seed seed() {
+    return request.seed("situations");
   }
 
   private CoverPlanner planner(String system) {
@@ -167,9 +204,13 @@ final class SuiteSituations {
     return new Missing(rows, List.of(), millis);
   }
 
+  List<SituationRow> table(String system) {
+    return planner(system).coverage.table();
+  }
+
   List<SituationRow> table() {
     return planners.keySet().stream()
-        .flatMap(system -> named(system, planner(system).coverage.table()).stream())
+        .flatMap(system -> named(system, table(system)).stream())
         .toList();
   }
 

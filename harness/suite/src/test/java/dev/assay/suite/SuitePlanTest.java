@@ -132,7 +132,8 @@ final class SuitePlanTest {
     actions.addAll(ActionKind.on(FaultKind.Track.CLIENTS));
     actions.addAll(List.of(ActionKind.CLOCK_JUMP, ActionKind.POWER_LOSS));
     var means = new FaultKinds.Means(actions, Map.of(), true, true);
-    var system = new SuiteRequest.Tested("own", means, Map.of(), Requests.leased(lease));
+    var system =
+        new SuiteRequest.Tested("own", means, Map.of(), Requests.leased(lease), Map.of(), null);
     RunSpec base = Requests.base("process", 30_000);
     return SuitePlan.of(
         new SuiteRequest(

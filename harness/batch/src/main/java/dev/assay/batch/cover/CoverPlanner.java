@@ -61,6 +61,12 @@ public final class CoverPlanner {
         CoverRun.of(scope, workload, scope.clients(workload), alike(first, rows), fits, random));
   }
 
+  /** One run of all these rows of one job, whether or not they have been reached. */
+  public CoverRun repeating(List<Row> rows, RandomGenerator random) {
+    String workload = scope.workloads(rows.getFirst()).getFirst();
+    return CoverRun.of(scope, workload, scope.clients(workload), rows, _ -> true, random);
+  }
+
   private Stream<Row> worthTrying() {
     return coverage
         .open()

@@ -8,6 +8,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.run.MetGap;
+import dev.assay.checker.situation.OutageRow;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Remark.KnownIssue;
@@ -147,6 +148,18 @@ public final class JudgementJson {
   /** The content of {@code verdict.json} as one line of JSON. */
   public static String toLine(Judgement judgement, Map<String, String> unavailable) {
     return EntryJson.valueText(toMap(judgement, unavailable));
+  }
+
+  /** The same for a run, with its outages. */
+  public static String toLine(
+      Judgement judgement, Map<String, String> unavailable, List<OutageRow> outages) {
+    Map<String, Object> file = toMap(judgement, unavailable);
+    file.put("outages", outages(outages));
+    return EntryJson.valueText(file);
+  }
+
+  public static List<Map<String, Object>> outages(List<OutageRow> outages) {
+    return MAPPER.convertValue(outages, new TypeReference<>() {});
   }
 
   /** Kinds of fault and why they were not possible, sorted by kind. */

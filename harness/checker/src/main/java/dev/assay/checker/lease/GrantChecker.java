@@ -98,8 +98,9 @@ public final class GrantChecker implements Checker {
             ? Guarantee.NOT_TESTED + "no lock was granted, and none was awaited for long."
             : String.format(
                 Locale.ROOT,
-                "Without a fault, a lock that was wanted and free was granted within %,d ms (the"
+                "Without a fault, %s that was wanted and free was granted within %,d ms (the"
                     + " limit is %,d ms).",
+                holds.getFirst().grant().f().equals("lead") ? "a leadership" : "a lock",
                 Math.max(longest, PROMPT_NANOS / MILLI),
                 limit / MILLI);
     reason +=

@@ -9,6 +9,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.LockStates;
+import dev.assay.checker.lease.StaleRelease;
 import dev.assay.checker.lock.Holds.Hold;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
@@ -18,6 +19,8 @@ import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Checks the {@code mutual-exclusion} guarantee on locks that end with their holder's session. The
@@ -94,7 +97,7 @@ public final class MutualExclusionChecker implements Checker {
     boolean onlyReaders = true;
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       List<Hold> held = holds.of(key.getValue());
-      auditHolders(key.getKey(), held, tally);
+      auditHolders(key.getKey(), held, tally, staleReleases(key.getValue(), history));
       auditTokens(key.getKey(), held, tally);
       acquired += held.size();
       certain += held.stream().filter(Hold::certain).count();
@@ -120,6 +123,15 @@ public final class MutualExclusionChecker implements Checker {
             .formatted(terms.holder(), acquired, excluded(operations)));
   }
 
+  private static BiFunction<Hold, Hold, Optional<StaleRelease>> staleReleases(
+      List<OperationRecord> ofKey, List<Entry> history) {
+    return (first, second) ->
+        first.shared() || second.shared()
+            ? Optional.empty()
+            : StaleRelease.between(
+                first.acquire(), second.acquire(), ofKey, LockStates.clients(history));
+  }
+
   private String excluded(List<OperationRecord> operations) {
     if (terms.equals(Terms.SEMAPHORE)) {
       return "more holders than permits";
@@ -133,7 +145,11 @@ public final class MutualExclusionChecker implements Checker {
    * Compares each hold with the earlier ones that definitely last beyond its grant. After a
    * violation, it keeps only the longer of two rivals, so that their number stays bounded.
    */
-  private void auditHolders(String key, List<Hold> holds, Tally tally) {
+  private void auditHolders(
+      String key,
+      List<Hold> holds,
+      Tally tally,
+      BiFunction<Hold, Hold, Optional<StaleRelease>> stale) {
     List<Hold> active = new ArrayList<>();
     for (Hold hold : holds) {
       active.removeIf(it -> it.until() <= hold.from());
@@ -147,7 +163,9 @@ public final class MutualExclusionChecker implements Checker {
             () ->
                 permits > 1
                     ? tooMany(key, rivals, hold)
-                    : twoHolders(key, rivals.getFirst(), hold));
+                    : with(
+                        stale.apply(rivals.getFirst(), hold),
+                        twoHolders(key, rivals.getFirst(), hold)));
       }
       if (hold.certain()) {
         active.add(hold);
@@ -156,6 +174,12 @@ public final class MutualExclusionChecker implements Checker {
         }
       }
     }
+  }
+
+  private static Explanation with(Optional<StaleRelease> stale, Explanation story) {
+    return stale
+        .map(it -> story.known(it.operation(), "stale: client %d is no holder", it.client()))
+        .orElse(story);
   }
 
   private Explanation tooMany(String key, List<Hold> others, Hold last) {
@@ -206,7 +230,7 @@ public final class MutualExclusionChecker implements Checker {
         .then("%s.", acquired(key, first))
         .then(
             "Session %s was still alive at %s: its %s operation began then and succeeded.",
-            first.acquire().session(), Words.begin(sign), sign.f())
+            first.acquire().session(), Words.begin(sign), name(sign))
         .thenIf(
             first.wasExcusedAfter(second.from()),
             "A fault excuses its earlier claims, but by then it had to know of a lost lease.")
@@ -223,6 +247,11 @@ public final class MutualExclusionChecker implements Checker {
         .known(sign, "%s, still alive", holder(first))
         .broken(late, "%s, and %s too", holder(first), who(second))
         .known(other, "%s is alive too", who(second));
+  }
+
+  /** The name by which the manual and the user's client know an operation. */
+  private static String name(OperationRecord sign) {
+    return LockStates.WORK.contains(sign.f()) ? "alive" : sign.f();
   }
 
   /** "holder: client 3 (token 5)". */
@@ -244,7 +273,7 @@ public final class MutualExclusionChecker implements Checker {
   private String aliveToo(Hold first, Hold second, OperationRecord sign) {
     String alive =
         ". That session was alive too: its %s operation began at %s and succeeded."
-            .formatted(sign.f(), Words.begin(sign));
+            .formatted(name(sign), Words.begin(sign));
     return second.certain()
         ? "%s At %s %s.".formatted(alive, Words.end(second.acquire()), terms.both())
         : "%1$s So %2$s cannot have finished as the %5$s before %3$s, when %4$s became the %5$s."

@@ -6,8 +6,6 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.checker.verdict.Words;
-import dev.assay.history.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,20 +43,22 @@ public final class CircumstanceFinder {
   /** Appends the circumstances to the explanation of a violated guarantee. */
   public static Guarantee addedTo(Guarantee guarantee, List<Entry> history) {
     return guarantee.verdict() == Verdict.INVALID
-        ? guarantee.remarking(around(guarantee.evidence(), history))
+        ? guarantee.remarking(around(Suspects.of(guarantee, history), history))
         : guarantee;
   }
 
-  /** The suspect stretches in full, then the nearest other faults and elections, then crashes. */
-  public static List<Circumstance> around(List<Entry> evidence, List<Entry> history) {
+  /** The lead, the suspect stretches, the nearest other suspects and elections, and crashes. */
+  public static List<Circumstance> around(Suspects suspects, List<Entry> history) {
+    List<Entry> evidence = suspects.evidence();
     List<Circumstance> all = new ArrayList<>();
     for (RecordedStretch suspect : SuspectStretches.executions(history, evidence)) {
       all.addAll(StretchSteps.of(suspect, history, SuspectStretches.lastLine(evidence)));
     }
     long line =
         all.isEmpty() ? 0 : RecordedStretch.all(RecordedFault.all(history)).getLast().nextLine();
-    all.addAll(since(line, history, evidence));
+    all.addAll(since(line, history, suspects));
     all.addAll(crashes(history));
+    suspects.lead().ifPresent(all::addFirst);
     return List.copyOf(all);
   }
 
@@ -74,13 +74,13 @@ public final class CircumstanceFinder {
     return all;
   }
 
-  private static List<Circumstance> since(long line, List<Entry> history, List<Entry> evidence) {
-    long[] times = evidence.stream().mapToLong(Entry::time).sorted().toArray();
+  private static List<Circumstance> since(long line, List<Entry> history, Suspects suspects) {
+    long[] times = suspects.evidence().stream().mapToLong(Entry::time).sorted().toArray();
     if (times.length == 0 || times[0] < 0 || history.isEmpty()) {
       return List.of();
     }
     return Stream.concat(
-            nearest(faults(history, line), times, MOST_FAULTS),
+            nearest(faults(history, line, suspects), times, MOST_FAULTS),
             nearest(changes(history, line), times, MOST_CHANGES))
         .sorted(Comparator.comparingLong(Span::fromNanos))
         .map(each -> each.around(times[0]))
@@ -100,30 +100,16 @@ public final class CircumstanceFinder {
         .limit(most);
   }
 
-  private static List<Span> faults(List<Entry> history, long firstLine) {
+  private static List<Span> faults(List<Entry> history, long firstLine, Suspects suspects) {
     List<Span> faults = new ArrayList<>();
     for (RecordedFault fault : RecordedFault.all(history)) {
       long from = fault.begunNanos();
       long to = (fault.ended == null ? history.getLast() : fault.ended).time();
-      String targets = String.join(", ", fault.targets());
-      String text =
-          Words.fault(fault.kind, Events.fields(fault.asked))
-              + (targets.isEmpty() ? "" : " of " + targets)
-              + delay(fault)
-              + (fault.proven == null ? " (not proven)" : "");
-      if (!fault.isNothing() && fault.asked.index() >= firstLine) {
-        faults.add(new Span(true, text, from, Math.max(from, to)));
+      if (!fault.isNothing() && fault.asked.index() >= firstLine && suspects.includes(fault)) {
+        faults.add(new Span(true, fault.text(), from, Math.max(from, to)));
       }
     }
     return faults;
-  }
-
-  /** A client's reply can arrive long after the fault that delayed it has ended. */
-  private static String delay(RecordedFault fault) {
-    return fault.kind.equals(FaultKind.CLIENT_DELAY.word())
-            && Events.fields(fault.asked).get("delayMillis") instanceof Long millis
-        ? " by " + millis + " ms"
-        : "";
   }
 
   private static List<Span> changes(List<Entry> history, long firstLine) {

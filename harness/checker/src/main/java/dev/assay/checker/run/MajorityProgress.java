@@ -8,6 +8,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.run.MajoritySilences.Silence;
 import dev.assay.checker.run.MajorityWindows.Window;
+import dev.assay.checker.situation.OutageMeter;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -30,17 +33,19 @@ final class MajorityProgress {
   private final long failoverMillis;
   private final AnsweredOperations answers;
   private final GapExcuses gaps;
+  private final List<Entry> history;
 
-  private MajorityProgress(long failoverMillis, AnsweredOperations answers, GapExcuses gaps) {
+  private MajorityProgress(long failoverMillis, AnsweredOperations answers, List<Entry> history) {
     this.failoverMillis = failoverMillis;
     this.answers = answers;
-    this.gaps = gaps;
+    this.gaps = new GapExcuses(history);
+    this.history = history;
   }
 
   static Guarantee check(List<Entry> history, List<RecordedFault> faults, long failoverMillis) {
     AnsweredOperations answers = AnsweredOperations.of(history);
     MajorityWindows.Found found = MajorityWindows.of(history, faults, answers);
-    var progress = new MajorityProgress(failoverMillis, answers, new GapExcuses(history));
+    var progress = new MajorityProgress(failoverMillis, answers, history);
     Guarantee result = progress.checkWindows(found.windows());
     long unchecked = found.unrecoveredNanos() / NANOS_PER_MILLI;
     if (result.verdict() != Verdict.VALID) {
@@ -136,11 +141,16 @@ final class MajorityProgress {
           NAME, "no fault removed a minority while the majority was healthy.", Map.of());
     }
     Map<String, Object> details = new TreeMap<>(Map.of("failoverMillis", failoverMillis));
-    details.put("millis", silences.slowestMillis());
+    Set<Long> faults =
+        windows.stream()
+            .flatMap(it -> it.faults().stream().map(RecordedFault::id))
+            .collect(Collectors.toSet());
+    OptionalLong slowest = OutageMeter.of(history).slowestFailoverMillis(faults);
+    slowest.ifPresent(millis -> details.put("millis", millis));
     details.put("judged", (long) silences.servedWindows());
     details.put("faults", (long) lengths.size());
     details.put("longestMillis", Collections.max(lengths));
-    return Guarantee.valid(NAME, reason(silences), details)
+    return Guarantee.valid(NAME, reason(silences, slowest), details)
         .untestedIf(silences.servedWindows() == 0);
   }
 
@@ -149,11 +159,13 @@ final class MajorityProgress {
         stall, silence.fromNanos(), silence.fromNanos() + failoverMillis * NANOS_PER_MILLI);
   }
 
-  private String reason(MajoritySilences silences) {
+  private String reason(MajoritySilences silences, OptionalLong slowest) {
     List<Long> others = silences.unservedWindowMillis();
+    String within =
+        slowest.isPresent() ? slowest.getAsLong() + " ms of the injection" : "the limit";
     String answered =
-        "With a minority removed, the majority served within %d ms (tested %s; limit: %d ms)."
-            .formatted(silences.slowestMillis(), times(silences.servedWindows()), failoverMillis);
+        "With a minority removed, the majority served within %s (tested %s; limit: %d ms)."
+            .formatted(within, times(silences.servedWindows()), failoverMillis);
     if (others.isEmpty()) {
       return answered;
     }

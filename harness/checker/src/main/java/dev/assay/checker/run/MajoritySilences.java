@@ -31,8 +31,6 @@ final class MajoritySilences {
   /** The duration of each window, by start index. */
   private final Map<Long, Long> lengths = new HashMap<>();
 
-  private long slowestNanos;
-
   /** The failover time from {@code fromNanos} on, with the operations that were invoked in it. */
   record Silence(Window window, long fromNanos, List<OperationRecord> asked) {}
 
@@ -43,10 +41,6 @@ final class MajoritySilences {
 
   int servedWindows() {
     return served.size();
-  }
-
-  long slowestMillis() {
-    return slowestNanos / NANOS_PER_MILLI;
   }
 
   List<Long> windowMillis() {
@@ -78,7 +72,6 @@ final class MajoritySilences {
       }
       if (next.invokeIndex() > window.from().index()) {
         served.add(window.from().index());
-        slowestNanos = Math.max(slowestNanos, end(next) - from);
       }
       from = end(next);
     }

@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Words;
 import dev.assay.history.fault.ActionNames;
 import dev.assay.history.fault.FaultFields;
 import dev.assay.history.fault.FaultKind;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -163,6 +165,39 @@ public final class RecordedFault {
   List<String> targets() {
     return Stream.concat(nodes.stream().sorted(), clients().stream().map(it -> "client " + it))
         .toList();
+  }
+
+  /** Such as {@code pause of n1}. A reply can arrive long after the fault that delayed it. */
+  String text() {
+    String targets = sides().orElse(String.join(", ", targets()));
+    return Words.fault(kind, Events.fields(asked))
+        + (targets.isEmpty() ? "" : " of " + targets)
+        + (kind.equals(FaultKind.CLIENT_DELAY.word())
+                && Events.fields(asked).get("delayMillis") instanceof Long millis
+            ? " by " + millis + " ms"
+            : "")
+        + (proven == null ? " (not proven)" : "");
+  }
+
+  /** Such as {@code n1 and n2 from n3, n4 and n5}, if it cuts all links between two sides. */
+  public Optional<String> sides() {
+    List<String> near = nodes.stream().sorted().toList();
+    List<String> far =
+        links().stream()
+            .map(List::getLast)
+            .filter(it -> !near.contains(it))
+            .distinct()
+            .sorted()
+            .toList();
+    boolean whole =
+        !links.isEmpty()
+            && is(it -> it.effect() == Effect.CUTS)
+            && links.size() == 2 * near.size() * far.size()
+            && links().stream()
+                .allMatch(it -> near.contains(it.get(0)) != near.contains(it.get(1)));
+    return Optional.of(near)
+        .filter(_ -> whole)
+        .map(_ -> Words.list(near) + " from " + Words.list(far));
   }
 
   /** The time of {@link #ended}; {@link Long#MAX_VALUE} if the history ends first. */

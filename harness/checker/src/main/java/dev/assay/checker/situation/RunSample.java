@@ -3,6 +3,7 @@ package dev.assay.checker.situation;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.history.fault.FaultKind;
+import dev.assay.history.fault.NemesisEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +14,12 @@ import java.util.Optional;
  * @param counts as {@link SituationRecogniser#count} returns them
  * @param missed the situations that its job requires of any system, and that it has not reached
  */
-public record RunSample(Map<String, Long> counts, List<Situation> missed) {
-  public static final RunSample NONE = new RunSample(Map.of(), List.of());
+public record RunSample(
+    Map<String, Long> counts,
+    List<Situation> missed,
+    List<Outage> outages,
+    List<Long> powerLossNanos) {
+  public static final RunSample NONE = new RunSample(Map.of(), List.of(), List.of(), List.of());
 
   /** Another tool's history and a crash state are no samples. */
   public static RunSample of(List<Entry> history) {
@@ -45,6 +50,12 @@ public record RunSample(Map<String, Long> counts, List<Situation> missed) {
             .filter(row -> row.tier() == SituationTable.Tier.REQUIRED)
             .map(SituationTable.Row::situation)
             .filter(required -> seen.stream().noneMatch(required::includes))
+            .toList(),
+        OutageMeter.of(history).outages(),
+        Events.besideOperations(history)
+            .filter(it -> it.f().equals(FaultKind.POWER_LOSS.word()))
+            .filter(it -> NemesisEntry.of(it) == NemesisEntry.INJECTING)
+            .map(Entry::time)
             .toList());
   }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the situations in a history, line by line. Used by one thread. */
 public final class SituationRecogniser {
   /** With any of these, the end of a fault shows that it was not what its proof said. */
-  private static final List<String> VOIDING =
+  static final List<String> VOIDING =
       List.of(Events.BYPASS, FaultFields.IN_VAIN, Events.HEAL_FAILED);
 
   private final Map<Actor, Entry> invoked = new HashMap<>();

@@ -96,7 +96,7 @@ record Strike(
         .toList();
   }
 
-  private static boolean removes(FaultKind kind, String fault) {
+  static boolean removes(FaultKind kind, String fault) {
     return switch (kind) {
       case CLIENT_CUT, CLIENT_KILL, CLIENT_PAUSE -> true;
       default ->

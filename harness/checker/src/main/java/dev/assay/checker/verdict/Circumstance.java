@@ -8,6 +8,9 @@ import java.util.List;
  * {@code what} is a clause without a time.
  */
 public sealed interface Circumstance extends Remark {
+  /** The likeliest fault and the deciding event. It begins the explanation. */
+  record Lead(String sentence) implements Circumstance {}
+
   /** A fault outside the stretches; {@code earlier} if it ended before the counterexample. */
   record Fault(String what, long fromNanos, long toNanos, boolean earlier) implements Circumstance {
     @Override

@@ -104,7 +104,17 @@ public record Guarantee(
 
   /** The whole explanation: the proof, and then the remarks. */
   public List<String> story() {
-    return Stream.concat(proof.stream(), remarks.stream().map(Remark::sentence)).toList();
+    Stream<String> later =
+        remarks.stream().filter(it -> !(it instanceof Circumstance.Lead)).map(Remark::sentence);
+    return Stream.concat(Stream.concat(lead().stream(), proof.stream()), later).toList();
+  }
+
+  /** What preceded a violation, in a sentence or two. */
+  public Optional<String> lead() {
+    return remarks.stream()
+        .filter(Circumstance.Lead.class::isInstance)
+        .map(Remark::sentence)
+        .findFirst();
   }
 
   /** Whether it is valid only because nothing in the history has tested it. */

@@ -144,7 +144,9 @@ class StretchStepsTest {
     leader("n2");
     Map<String, Object> crash = Map.of("text", "a kill", "first", List.of("n1", "n3"));
     line(EntryType.EVENT, new Actor.Nemesis(), "crash", crash);
-    assertThat(CircumstanceFinder.around(List.of(write, evidence()), history))
+    assertThat(
+            CircumstanceFinder.around(
+                new Suspects("durable", List.of(write, evidence()), -1, history), history))
         .containsExactly(
             new Circumstance.Stretch(1, List.of()),
             new Circumstance.Step(

@@ -1,5 +1,6 @@
 package dev.assay.cli.results;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
@@ -27,6 +28,9 @@ public final class CompareCommand extends Subcommand.WithJson {
   @Option(names = "--out")
   private @Nullable Path out;
 
+  @Option(names = "--fail-on-outages")
+  private boolean failOnOutages;
+
   @Override
   public Integer call() {
     Comparison comparison;
@@ -44,11 +48,19 @@ public final class CompareCommand extends Subcommand.WithJson {
     comparison.lines().forEach(text()::println);
     text().println();
     text().println("page: " + page);
-    return ExitCode.VALID;
+    if (!failOnOutages) {
+      return ExitCode.VALID;
+    }
+    return ExitCode.of(
+        !comparison.grown().isEmpty()
+            ? Verdict.INVALID
+            : comparison.couldShowGrowth() ? Verdict.VALID : Verdict.UNKNOWN);
   }
 
-  /** Resolves a symbolic link such as {@code latest}. */
-  private static Path run(Path folder) throws IOException {
+  /** Resolves a symbolic link such as {@code latest}. A page stands for its folder. */
+  private static Path run(Path given) throws IOException {
+    boolean page = Files.isRegularFile(given) && given.toString().endsWith(".html");
+    Path folder = page ? given.resolveSibling(".").normalize() : given;
     boolean link = Files.isSymbolicLink(folder);
     return (link ? folder.resolveSibling(Files.readSymbolicLink(folder)) : folder).normalize();
   }

@@ -3,6 +3,8 @@ package dev.assay.cli.run;
 import dev.assay.engine.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -12,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The description file, which is given with {@code --file} or as the only argument. */
 final class DescriptionOption {
   @Option(names = "--file")
-  private @Nullable Path option;
+  private List<Path> options = List.of();
 
   @Parameters(
       arity = "0..1",
@@ -34,11 +36,18 @@ final class DescriptionOption {
     }
   }
 
+  List<Path> files() {
+    return Stream.concat(options.stream(), Stream.ofNullable(argument)).toList();
+  }
+
   /** Null if there is none. Throws {@link UsageException} if there are two. */
   @Nullable Path file() {
-    UsageException.refuse(
-        option != null && argument != null,
-        "two descriptions were given: --file %s and %s".formatted(option, argument));
-    return option == null ? argument : option;
+    List<Path> all = files();
+    if (all.size() > 1) {
+      throw new UsageException(
+          "two descriptions were given: --file %s and %s; only a suite takes several"
+              .formatted(all.get(0), all.get(1)));
+    }
+    return all.isEmpty() ? null : all.getFirst();
   }
 }

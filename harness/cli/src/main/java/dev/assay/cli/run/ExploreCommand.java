@@ -8,6 +8,7 @@ import dev.assay.batch.merge.PartFile;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.FolderLock;
+import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
@@ -27,6 +28,7 @@ import dev.assay.output.RunLog;
 import dev.assay.output.Subcommand;
 import dev.assay.report.suite.Case;
 import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.WaitingPage;
 import dev.assay.report.text.TerminalText;
 import dev.assay.search.ExploreFiles;
 import dev.assay.search.Explorer;
@@ -102,6 +104,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Journal.Head earlier = resume == null ? null : Journal.Head.in(resume);
     long from =
         givenOrRandom(seed == null && earlier != null ? Long.valueOf(earlier.seed()) : seed);
+    target.remarkOnUnusedDescription(system != null);
     target.preferVirtualTimeForCompose();
     target.hostClaimedFaults(system, faults);
     RunSpec place = request(target.cluster).place().withSeed(from);
@@ -254,6 +257,8 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).minus(controls);
     Trials trials = new Trials(parallelism.most(), budget, controls);
     try (Interruption _ = trials.cancelOnInterrupt()) {
+      OutputException.unlessWritten(
+          folder, new WaitingPage("search", files.resume(), files.page())::write);
       var limits = new Explorer.Limits(trials, startup, parallelism, mostFindings);
       SearchSummary table = explorer.run(limits, _ -> {});
       print(table, files.page(), files.resume());
@@ -312,6 +317,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
 
   private void evidence(SearchSummary.Finding finding, String indent) {
     List<String> lines = new ArrayList<>(List.of(finding.reason()));
+    lines.addAll(finding.lead().isEmpty() ? List.of() : List.of(finding.lead()));
     lines.addAll(finding.exit());
     lines.addAll(finding.crash());
     if (!finding.waiver().isEmpty()) {

@@ -20,8 +20,6 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.engine.define.ServerSurvey;
-import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.output.ExitCode;
@@ -41,7 +39,6 @@ import dev.assay.suite.SuiteRequest;
 import dev.assay.suite.SuiteRun;
 import dev.assay.suite.SuiteSizing;
 import dev.assay.suite.SuiteSummary;
-import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -105,10 +102,12 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   @Override
   public Integer call() throws IOException, InterruptedException {
     DataLimit dataLimit = dataLimit();
+    target.select(null);
     int _ = UsageException.within("--keep-runs", keepRuns == null ? 0 : keepRuns, 0, MOST_KEPT);
     int _ = UsageException.within("--keep-days", keepDays == null ? 0 : keepDays, 0, MOST_KEPT);
     int atOnce = target.parallel(parallel, Trials.CORES / sizing().coresPerRun());
     Shard.requireSeed(shard, seed);
+    target.remarkOnUnusedDescription(!systems.isEmpty());
     long from = givenOrRandom(seed);
     SuiteRequest request = request(from);
     List<String> notes = new ArrayList<>(request.notAvailable());
@@ -128,7 +127,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     Trials trials = new Trials(atOnce, budget());
     Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     suite.shortage(new Overtime(trials, startup)).ifPresent(System.err::println);
-    SuiteProgress progress = new SuiteProgress(dataLimit, suite::size, trials);
+    SuiteProgress progress =
+        new SuiteProgress(dataLimit, suite::size, trials, request.systems().size() > 1);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       SuiteSummary summary = run(suite, new Overtime(trials, startup), pruning, progress);
       summary.unusedWaivers().forEach(waiver -> notes.add(unused(waiver)));
@@ -168,34 +168,16 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
     WorkloadCatalog catalog = WorkloadCatalog.of(target.own().plugin());
     workloads.forEach(catalog::named);
-    String main = systems.isEmpty() ? null : systems.getFirst();
     List<String> words = faults.stream().flatMap(it -> Stream.of(it.split("\\+", -1))).toList();
-    target.hostClaimedFaults(main, words.isEmpty() ? List.of("all") : words);
-    RunSpec first = target.request(main).place();
-    if (workloads.isEmpty()) {
-      ServerSurvey.make(first, line -> notice(line));
-    }
-    List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
-    for (String system : systems.stream().distinct().skip(1).toList()) {
-      tested.add(SuiteRequest.Tested.of(target.request(system).place()));
-    }
-    boolean transactions =
-        tested.stream()
-            .anyMatch(system -> !system.unserved().keySet().containsAll(Workloads.transactional()));
-    List<String> named = Descriptions.workloads(workloads, first.own());
-    List<String> usual = new ArrayList<>(Workloads.names());
-    usual.addAll(transactions ? Workloads.transactional() : List.of());
-    Workloads.additional().stream()
-        .filter(name -> tested.stream().anyMatch(system -> !system.unserved().containsKey(name)))
-        .forEach(usual::add);
-    List<String> chosen = named.isEmpty() ? catalog.withOwn(usual) : named;
+    var named = new SuiteSystems(target, systems, words.isEmpty() ? List.of("all") : words);
+    SuiteSystems.Chosen chosen = named.tested(workloads, catalog, line -> notice(line));
     long millis = timeLimit == null ? sizing().timeLimitMillis(known) : timeLimit.toMillis();
-    RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed);
+    RunSpec shared = named.first().withTimeLimitMillis(millis).withSeed(seed);
     return new SuiteRequest(
         known,
         shared,
-        tested,
-        chosen.stream().distinct().toList(),
+        chosen.systems(),
+        chosen.workloads(),
         faults,
         each,
         new FaultFit(target.times(), timeLimit != null));
@@ -203,6 +185,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
 
   /** The command that repeats the suite. */
   private PastedCommand again(SuiteRequest request) {
+    // A single description keeps its usual place among the options.
+    List<Path> files = target.files();
+    target.select(files.isEmpty() ? null : files.getFirst());
     RunRequest given = target.request(null);
     target.setTimes(given);
     given.set(RunOption.TIME_LIMIT, timeLimit);
@@ -210,9 +195,13 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     if (shard == null && !request.base().startDate().isEmpty()) {
       given.set(RunOption.START_DATE, StartDate.of(request.base()));
     }
-    return given
-        .command("suite")
-        .option("--system", String.join(",", systems), RunRequest.DEFAULTS.system())
+    PastedCommand command = given.command("suite");
+    for (Path file : files.stream().skip(1).toList()) {
+      command = command.option("--file", file);
+    }
+    String usual = files.isEmpty() ? RunRequest.DEFAULTS.system() : "";
+    return command
+        .option("--system", String.join(",", systems), usual)
         .option("--profile", profile, Profile.QUICK.word())
         .option("--workload", String.join(",", workloads))
         .option("--faults", String.join(",", faults))
@@ -246,11 +235,16 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     GitHubActions gitHub = new GitHubActions(System.getenv());
     gitHub.summarize(SuiteMarkdown.of(table));
     PrintStream text = text();
+    boolean several = table.scorecard().columns().size() > 1;
     summary.runs().stream()
         .filter(run -> !run.isUndone() && run.status() != Status.VALID)
-        .forEach(run -> print(run, summary.waivers(), text));
+        .forEach(run -> print(run, summary.waivers(), several, text));
     summary.notRunLines().forEach(text::println);
     gitHub.annotations(table).forEach(text::println);
+    if (several || !table.scorecard().mainOutages().isEmpty()) {
+      text.println();
+      table.scorecard().lines().forEach(text::println);
+    }
     String reason = TerminalText.line(summary.reason());
     text.printf("%n%s: %s%n%.0f s%n", summary.verdict(), reason, table.millis() / 1e3);
     notes.stream().skip(printed).forEach(text::println);
@@ -258,8 +252,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     suite.unhealed().forEach(run -> VerdictText.stillBroken(run.stillBroken(), text));
   }
 
-  private static void print(SuiteRun run, Waivers waivers, PrintStream text) {
-    text.printf("%n%s%n", SuiteProgress.title(run));
+  private static void print(SuiteRun run, Waivers waivers, boolean several, PrintStream text) {
+    text.printf("%n%s%n", SuiteProgress.title(run, several));
     text.println("  why:   " + TerminalText.line(run.why()));
     RunResult checked = run.checked();
     if (checked != null) {

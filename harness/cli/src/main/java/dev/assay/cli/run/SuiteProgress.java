@@ -1,6 +1,7 @@
 package dev.assay.cli.run;
 
 import dev.assay.batch.Trials;
+import dev.assay.core.run.RunSpec;
 import dev.assay.engine.DataLimit;
 import dev.assay.output.Screen;
 import dev.assay.output.TerminalListener;
@@ -19,22 +20,28 @@ final class SuiteProgress extends TerminalListener {
   private final Set<String> seen = new HashSet<>();
   private final IntSupplier size;
   private final Trials trials;
+  private final boolean several;
   private int done;
 
   /** When the suite ends if it keeps its pace so far. */
   private long endMillis = Long.MAX_VALUE;
 
-  SuiteProgress(DataLimit dataLimit, IntSupplier size, Trials trials) {
+  SuiteProgress(DataLimit dataLimit, IntSupplier size, Trials trials, boolean several) {
     super(dataLimit);
+    this.several = several;
     this.size = size;
     this.trials = trials;
   }
 
-  /** A run's outcome, workload and faults. */
-  static String title(SuiteRun run) {
-    String faults = String.join("+", run.planned().faultWords());
-    return "%-8s %-16s %s"
-        .formatted(SuiteRun.word(run.status(), " "), run.planned().spec().workload(), faults);
+  /** A run's outcome, workload and faults, and its system if the suite has several. */
+  static String title(SuiteRun run, boolean several) {
+    RunSpec spec = run.planned().spec();
+    return "%-8s %s%-16s %s"
+        .formatted(
+            SuiteRun.word(run.status(), " "),
+            several ? "%-10s ".formatted(spec.system()) : "",
+            spec.workload(),
+            String.join("+", run.planned().faultWords()));
   }
 
   synchronized void ended(SuiteRun run) {
@@ -43,7 +50,7 @@ final class SuiteProgress extends TerminalListener {
     endMillis = trials.elapsedNanos() / 1_000_000 * planned / done;
     String number = "run %d of %d".formatted(done, planned);
     String left = done == planned ? "" : "  (" + left() + ")";
-    super.notice("%-13s %s%s".formatted(number, title(run).stripTrailing(), left));
+    super.notice("%-13s %s%s".formatted(number, title(run, several).stripTrailing(), left));
   }
 
   private String left() {

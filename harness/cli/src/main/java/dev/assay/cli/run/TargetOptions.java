@@ -10,11 +10,13 @@ import dev.assay.engine.RunOption;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,6 +88,17 @@ final class TargetOptions {
   @Option(names = "--connect")
   private Map<String, String> connect = Map.of();
 
+  private Supplier<@Nullable Path> file = () -> description.file();
+
+  List<Path> files() {
+    return description.files();
+  }
+
+  /** From now on, the options describe this one of a suite's {@link #files}, or none. */
+  void select(@Nullable Path one) {
+    file = () -> one;
+  }
+
   /** Throws {@link UsageException} for an option with an empty value. */
   RunSpec.Own own() {
     UsageException.refuse(endpoints != null && endpoints.isEmpty(), "--endpoints is empty");
@@ -105,7 +118,7 @@ final class TargetOptions {
         nodeNames,
         faultTimeout == null ? 0 : faultTimeout.toMillis(),
         connect,
-        given("--file", description.file()),
+        given("--file", file.get()),
         given("--compose", compose),
         hosts == null ? List.of() : hosts);
   }
@@ -125,7 +138,7 @@ final class TargetOptions {
 
   /** Selects virtual time, and says so, if only that has a claimed fault among these words. */
   void hostClaimedFaults(@Nullable String system, List<String> words) throws IOException {
-    if (description.file() == null) {
+    if (file.get() == null) {
       return;
     }
     RunRequest request = request(system);
@@ -137,6 +150,17 @@ final class TargetOptions {
               System.err.println(notice);
               cluster = StartDate.CLUSTER;
             });
+  }
+
+  /** A user who forgets {@code --file} would take the reference server's result for their own. */
+  void remarkOnUnusedDescription(boolean namesSystem) {
+    if (!namesSystem
+        && files().isEmpty()
+        && bug == null
+        && own().equals(RunSpec.Own.NONE)
+        && Files.exists(Path.of("assay.yaml"))) {
+      System.err.println("testing the reference server; to test yours, add --file assay.yaml");
+    }
   }
 
   /** Whether an option says where the nodes run. */

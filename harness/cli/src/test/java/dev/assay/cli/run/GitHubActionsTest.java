@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.Case;
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable;
 import java.io.IOException;
@@ -83,6 +84,7 @@ final class GitHubActionsTest {
         List.of(rows),
         List.of(),
         List.of(),
+        Scorecard.NONE,
         List.of(),
         Map.of());
   }

@@ -17,6 +17,9 @@ public record Features(@Omissible List<String> without, @Omissible List<String> 
   /** The form of a feature, and of a setting's name or value in a schedule. */
   public static final String WORD = "[\\w.-]{1,100}";
 
+  /** The extra of runs that measure their outages with probes. */
+  public static final String PROBES = "probes";
+
   static final Features USUAL = new Features(List.of(), List.of());
 
   public Features {

@@ -4,6 +4,7 @@ import static dev.assay.core.run.Arguments.require;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.assay.core.run.Timing.Micros;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,6 +95,18 @@ public record Variety(
   public Variety withExtras(List<String> extras) {
     Features other = new Features(features.without(), extras);
     return new Variety(timing, other, keys, tuning, valueBytes, classArchive);
+  }
+
+  /** Whether the run measures its outages with probes. */
+  public boolean probes() {
+    return features.chosen().contains(Features.PROBES);
+  }
+
+  public Variety withProbes(boolean on) {
+    List<String> extras = new ArrayList<>(features.extras());
+    extras.remove(Features.PROBES);
+    extras.addAll(on ? List.of(Features.PROBES) : List.of());
+    return withExtras(extras);
   }
 
   /** Whether a run that names no values has these. Its extras depend on its client. */

@@ -6,6 +6,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
 import dev.assay.checker.invariant.CatchUpTracker;
+import dev.assay.checker.situation.OutageMeter;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.recording.ClusterEvents;
 import dev.assay.core.run.HistorySink;
@@ -39,6 +40,7 @@ public final class Runner implements Execution {
   private final ClusterEvents events;
   private final StatusWatch watch;
   private final @Nullable StateLog states;
+  private final @Nullable OutageProbes probes;
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
 
   private final SetUpPhase setUp;
@@ -82,6 +84,9 @@ public final class Runner implements Execution {
     this.current = setUp;
     main.faults().listen(this::reported);
     this.states = options.logsStates() ? new StateLog(view) : null;
+    OutageProbes.Source source = options.probes();
+    this.probes =
+        source == null ? null : new OutageProbes(source, turns, journal, parts.cluster().nodes());
   }
 
   /** The course of a run, with the events that mark it in the history. */
@@ -156,6 +161,9 @@ public final class Runner implements Execution {
   private void describeRun() {
     Map<String, Object> description = RunEvent.fields(parts, context.settings(), context.view());
     main.describe(description);
+    if (probes != null) {
+      description.put(OutageMeter.PROBES, true);
+    }
     journal.event("run", description);
     if (parts.cluster().learnsVoters() && !context.view().nonVoters().isEmpty()) {
       watch.votersChanged();
@@ -170,6 +178,9 @@ public final class Runner implements Execution {
     }
     main.accept(entry);
     finalReads.accept(entry);
+    if (probes != null) {
+      probes.accept(entry);
+    }
     if (main.isRunning() || healing.isActive()) {
       recovery.accept(entry);
     }
@@ -264,6 +275,9 @@ public final class Runner implements Execution {
     turns.end();
     watch.stop();
     main.closeLastingClients();
+    if (probes != null) {
+      probes.close();
+    }
     current.closeClients();
   }
 

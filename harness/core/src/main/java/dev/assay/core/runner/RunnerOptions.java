@@ -14,9 +14,10 @@ public record RunnerOptions(
     BooleanSupplier timeIsUp,
     boolean backsOff,
     @Nullable OperationChoice choice,
-    boolean logsStates) {
+    boolean logsStates,
+    OutageProbes.@Nullable Source probes) {
   public static final RunnerOptions NONE =
-      new RunnerOptions(null, null, () -> false, false, null, false);
+      new RunnerOptions(null, null, () -> false, false, null, false, null);
 
   /**
    * Tests failover with these faults (see {@link FailoverProducer}), unless they are null, the
@@ -24,12 +25,12 @@ public record RunnerOptions(
    * attached to the removed node.
    */
   public RunnerOptions testingFailover(@Nullable FailoverFaults faults) {
-    return new RunnerOptions(faults, stretches, timeIsUp, backsOff, choice, logsStates);
+    return new RunnerOptions(faults, stretches, timeIsUp, backsOff, choice, logsStates, probes);
   }
 
   /** Begins the main phase with stretches, if the cluster supports them. */
   public RunnerOptions drawingFrom(Function<ClusterView, Stretch.Source> source) {
-    return new RunnerOptions(removals, source, timeIsUp, backsOff, choice, logsStates);
+    return new RunnerOptions(removals, source, timeIsUp, backsOff, choice, logsStates, probes);
   }
 
   /**
@@ -37,21 +38,27 @@ public record RunnerOptions(
    * on, the driver asks it every few milliseconds.
    */
   public RunnerOptions endingStretchesWhen(BooleanSupplier test) {
-    return new RunnerOptions(removals, stretches, test, backsOff, choice, logsStates);
+    return new RunnerOptions(removals, stretches, test, backsOff, choice, logsStates, probes);
   }
 
   /** Lowers the clients' rate while a stretch waits for a long deadline. */
   public RunnerOptions backingOff() {
-    return new RunnerOptions(removals, stretches, timeIsUp, true, choice, logsStates);
+    return new RunnerOptions(removals, stretches, timeIsUp, true, choice, logsStates, probes);
   }
 
   /** Sends only the chosen operations, if there is a choice. */
   public RunnerOptions sendingOnly(@Nullable OperationChoice operations) {
-    return new RunnerOptions(removals, stretches, timeIsUp, backsOff, operations, logsStates);
+    return new RunnerOptions(
+        removals, stretches, timeIsUp, backsOff, operations, logsStates, probes);
   }
 
   /** Keeps the {@linkplain Runner#stateChanges changes in the nodes' states}. */
   public RunnerOptions loggingStates() {
-    return new RunnerOptions(removals, stretches, timeIsUp, backsOff, choice, true);
+    return new RunnerOptions(removals, stretches, timeIsUp, backsOff, choice, true, probes);
+  }
+
+  /** Measures outages with these probes, if there are any. */
+  public RunnerOptions probing(OutageProbes.@Nullable Source source) {
+    return new RunnerOptions(removals, stretches, timeIsUp, backsOff, choice, logsStates, source);
   }
 }

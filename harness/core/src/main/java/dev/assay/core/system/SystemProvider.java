@@ -12,6 +12,11 @@ public interface SystemProvider {
   /** The name on the command line. */
   String name();
 
+  /** The values that the nodes' settings have unless a run changes them, as far as known. */
+  default Map<String, String> usualSettings() {
+    return Map.of();
+  }
+
   /** This system with the server that the distribution bundles, if it starts such a one. */
   default SystemProvider withServerJars(List<Path> jars) {
     return this;

@@ -19,6 +19,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.core.runner.CrashRecovery;
 import dev.assay.core.runner.Execution;
+import dev.assay.core.runner.OutageProbes;
 import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -45,6 +46,7 @@ import dev.assay.engine.Stage;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
+import dev.assay.workloads.RegisterWorkload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -184,6 +186,21 @@ final class RealStage implements Stage {
                     .open(process, node));
   }
 
+  /** Null unless the test has probes. Their register lies beside the workload's data. */
+  static OutageProbes.@Nullable Source probes(
+      TestDefinition test,
+      UnaryOperator<String> address,
+      String scope,
+      UnaryOperator<Client.Factory> tracked) {
+    if (!test.spec().variety().probes() || test.spec().faults().isEmpty()) {
+      return null;
+    }
+    Clients clients = test.system().clients();
+    Client.Factory all =
+        clients.clients(new RegisterWorkload(), address, scope + "-probes", SESSION_MILLIS);
+    return new OutageProbes.Source(tracked.apply(all), clients.arePrograms());
+  }
+
   static ClientLog clientLog(Recording recording, LongSupplier clock) {
     return new ClientLog(
         recording.files().clientLog(), clock, recording.test().spec().concurrency());
@@ -239,7 +256,10 @@ final class RealStage implements Stage {
 
   @Override
   public RunnerOptions options() {
-    return RunnerOptions.NONE.endingStretchesWhen(earlyEndAsked::get).loggingStates();
+    return RunnerOptions.NONE
+        .endingStretchesWhen(earlyEndAsked::get)
+        .loggingStates()
+        .probing(probes(test, cluster::address, scope, openClients::tracking));
   }
 
   @Override

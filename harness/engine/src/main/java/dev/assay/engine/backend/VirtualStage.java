@@ -229,7 +229,8 @@ final class VirtualStage implements Stage {
         .backingOff()
         .sendingOnly(choice)
         .endingStretchesWhen(this::isTimeUp)
-        .loggingStates();
+        .loggingStates()
+        .probing(RealStage.probes(recording.test(), cluster::address, "run", it -> it));
   }
 
   @Override

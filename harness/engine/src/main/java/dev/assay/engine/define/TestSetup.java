@@ -49,6 +49,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record TestSetup(
     SystemDefinition system, Backend hosting, WorkloadCatalog workloads, String rerun) {
+  private static final Pattern TIMEOUTS =
+      Pattern.compile(
+          "(?i)^(?!m..Session).*(time|heartbeat|elect|(sync|init)Limit|multiplier|ttl|lease)");
+
   /** Loads what a stored run names. Throws {@link UsageException} for an unknown name. */
   public static TestSetup of(RunSpec spec) throws IOException {
     return of(spec, Backends.named(spec.cluster()));
@@ -214,9 +218,29 @@ public record TestSetup(
   public static RunSpec withUsualExtras(RunSpec spec, Backend hosting) {
     List<String> extras = new ArrayList<>(List.of(BuiltInWorkload.DELETES, BuiltInWorkload.LEASES));
     Stream.of(Habit.values()).map(Habit::word).forEach(extras::add);
-    return hosting.deterministic() || !spec.bug().isEmpty()
+    return isPinned(spec, hosting)
         ? spec
-        : spec.withVariety(spec.variety().withExtras(extras));
+        : spec.withVariety(spec.variety().withExtras(extras).withProbes(true));
+  }
+
+  /** A new run that measures its outages, unless its seed is pinned. */
+  public static RunSpec withProbes(RunSpec spec, Backend hosting) {
+    return spec.withVariety(spec.variety().withProbes(!isPinned(spec, hosting)));
+  }
+
+  private static boolean isPinned(RunSpec spec, Backend hosting) {
+    return hosting.deterministic() || !spec.bug().isEmpty();
+  }
+
+  /** The settings that decide how soon the system notices a failure, as far as they are known. */
+  public static Map<String, String> timeouts(RunSpec spec) throws IOException {
+    SystemProvider supplied = Systems.supplied(spec.own(), spec.system());
+    SystemProvider provider = provider(spec, supplied, Backends.named(spec.cluster()));
+    boolean ours = spec.own().endpoints().isEmpty() && spec.own().compose().isEmpty();
+    Map<String, String> all = new TreeMap<>(ours ? provider.usualSettings() : Map.of());
+    all.putAll(spec.settings());
+    all.keySet().removeIf(TIMEOUTS.asPredicate().negate());
+    return hidden(provider, all);
   }
 
   /** The faults that the hosting can inject into the system. */

@@ -18,6 +18,7 @@ import dev.assay.plugin.program.Greeting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,20 @@ public record DescribedSystem(
   @Override
   public String name() {
     return description.name;
+  }
+
+  @Override
+  public Map<String, String> usualSettings() {
+    Map<String, String> usual = new TreeMap<>();
+    description
+        .placeholders
+        .global(Map.of())
+        .forEach((name, value) -> {
+          if (name.startsWith("set.")) {
+            usual.put(name.substring("set.".length()), value);
+          }
+        });
+    return usual;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.assay.report.drawing;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.run.Suspects;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.report.history.EventWords;
 import dev.assay.report.history.FaultEpisode;
@@ -53,7 +54,8 @@ public final class ViolationPicture {
       List<KnownThen> known,
       RunHistory history,
       List<NodeStory> nodes,
-      Names names) {
+      Names names,
+      Suspects suspects) {
     this.known = known;
     this.nodes = nodes;
     this.names = names;
@@ -65,7 +67,8 @@ public final class ViolationPicture {
         .forEach(operations::add);
     omittedOperations = all.size() - operations.size();
     last = operations.stream().mapToLong(it -> span(it).to()).max().orElseThrow();
-    List<FaultEpisode> around = around(history.faults());
+    List<FaultEpisode> around =
+        around(history.faults().stream().filter(it -> suspects.includes(it.recorded())).toList());
     faults =
         around.stream()
             .sorted(Comparator.comparingLong(it -> distance(it.asked(runEnd))))

@@ -111,6 +111,10 @@ public record FaultEpisode(long id, RecordedFault recorded) {
 
   /** The affected nodes, clients and links, as far as recorded: {@code n1, n2 ⇄ n3}. */
   public String targets() {
+    return recorded.sides().orElseGet(this::listed);
+  }
+
+  private String listed() {
     List<String> parts = new ArrayList<>(nodes());
     parts.addAll(clients().stream().map(client -> "client " + client).toList());
     parts.addAll(links());

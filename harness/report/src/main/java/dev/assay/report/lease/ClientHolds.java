@@ -7,6 +7,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lease.LockStates.Hold;
+import dev.assay.checker.lease.StaleRelease;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
@@ -209,6 +210,8 @@ final class ClientHolds {
                 waits(own, window.leaseNanos() / 4),
                 held.getOrDefault(client, List.of()),
                 fault -> fault.clients().contains(client) && !hitsAll(fault))));
+    StaleRelease.in(broken.evidence(), lines)
+        .ifPresent(it -> rows.replaceAll(row -> with(it, row)));
     Set<String> involved =
         broken.evidence().stream()
             .map(it ->
@@ -217,6 +220,15 @@ final class ClientHolds {
     Row all = window.row("all clients", this::hitsAll);
     Row servers = window.row("servers", fault -> !fault.hitsClients());
     return window.view(source(), rows, involved, List.of(all, servers));
+  }
+
+  private static Row with(StaleRelease stale, Row row) {
+    List<HoldView.Fault> marks = new ArrayList<>(row.faults());
+    if (row.name().equals(name(stale.client()))) {
+      Interval time = new Interval(stale.fromNanos(), stale.toNanos());
+      marks.add(new HoldView.Fault(time, "stale " + stale.operation().f()));
+    }
+    return new Row(row.name(), row.waits(), row.holds(), marks, row.omittedFaults());
   }
 
   private boolean hitsAll(FaultEpisode fault) {

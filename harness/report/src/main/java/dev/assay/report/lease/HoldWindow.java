@@ -2,6 +2,7 @@ package dev.assay.report.lease;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.lease.LeaseClaims;
+import dev.assay.checker.run.Suspects;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
@@ -36,7 +37,11 @@ final class HoldWindow {
   HoldWindow(Violation violation, Guarantee broken, List<Entry> lines, RunHistory history) {
     this.violation = violation;
     this.runEnd = history.end();
-    this.faults = history.faults().stream().filter(it -> !it.recorded().isNothing()).toList();
+    Suspects suspects = Suspects.of(broken, lines);
+    this.faults =
+        history.faults().stream()
+            .filter(it -> !it.recorded().isNothing() && suspects.includes(it.recorded()))
+            .toList();
     Interval marked = violation.time();
     long length = marked.to() - marked.from();
     LongSummaryStatistics evidence =
@@ -104,7 +109,7 @@ final class HoldWindow {
 
   private static String label(FaultEpisode fault) {
     String nodes = fault.nodes().isEmpty() ? fault.targets() : String.join(", ", fault.nodes());
-    String targets = fault.hitsClients() ? "" : nodes;
+    String targets = fault.clients().size() > 2 ? "" : nodes;
     return fault.label()
         + (targets.isEmpty() ? "" : " of " + targets)
         + (fault.proven() ? "" : " (not proven)");

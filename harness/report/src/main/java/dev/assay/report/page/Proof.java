@@ -58,6 +58,7 @@ record Proof(Guarantee guarantee) {
   List<Remark> faultsAndElections() {
     return guarantee.remarks().stream()
         .filter(each -> each instanceof Circumstance && !isCrash(each))
+        .filter(each -> !(each instanceof Circumstance.Lead))
         .toList();
   }
 

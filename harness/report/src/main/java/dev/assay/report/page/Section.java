@@ -1,6 +1,8 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.invariant.Positions;
+import dev.assay.checker.situation.OutageMeter;
+import dev.assay.checker.situation.OutageRow;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.drawing.PositionChart;
 import dev.assay.report.text.Templates;
@@ -35,6 +37,10 @@ public record Section(String id, String title, Content content) {
             of("nodes", "What the nodes did", it)));
     all.add(violated ? all.size() : 2, of("guarantees", "Guarantees", run));
     all.add(of("exercised", "What was exercised", new ExercisedSection(run)));
+    List<OutageRow> outages = OutageRow.of(OutageMeter.of(run.input().history()).outages());
+    if (!outages.isEmpty()) {
+      all.add(of("outages", "Outages", outages));
+    }
     Positions.in(run.input().history())
         .map(positions -> new PositionChart(positions, run.history()))
         .ifPresent(chart -> all.add(of("positions", "The nodes' positions", chart)));

@@ -1,6 +1,7 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.run.Suspects;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.drawing.ViolationPicture;
 import dev.assay.report.history.Operation;
@@ -27,7 +28,12 @@ final class Violation {
             .filter(all -> !all.isEmpty())
             .map(all ->
                 new ViolationPicture(
-                    all, guarantee.known(), model.history(), model.nodes(), model.names()));
+                    all,
+                    guarantee.known(),
+                    model.history(),
+                    model.nodes(),
+                    model.names(),
+                    Suspects.of(guarantee, model.input().history())));
   }
 
   /** The operations in the evidence, complete even if it names only one of their lines. */

@@ -1,10 +1,13 @@
 package dev.assay.report.results;
 
+import dev.assay.checker.situation.OutageRow;
 import dev.assay.report.results.Build.Kind;
 import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.Comparison.Row;
 import dev.assay.report.results.Comparison.Unit;
 import dev.assay.report.results.TestHistory.State;
+import dev.assay.report.suite.Scorecard;
+import dev.assay.report.suite.Scorecard.Column;
 import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,9 +25,53 @@ record BuildComparison(Build first, Build second) {
     rows.add(both.row("subject", Build::subject));
     rows.add(both.row("commit", Build::commit));
     rows.add(both.row("size", Build::about));
+    Scorecard scorecard = kind == Kind.SUITE ? scores(first, second, rows) : Scorecard.NONE;
     TestHistory.of(List.of(both.first, both.second), 2).forEach(test -> rows.add(both.row(test)));
     return new Comparison(
-        kind == Kind.SUITE ? "suites" : "searches", side(both.first), side(both.second), rows);
+        kind == Kind.SUITE ? "suites" : "searches",
+        side(both.first),
+        side(both.second),
+        rows,
+        scorecard);
+  }
+
+  /** The fields of {@code suite.json} that the index does not need. */
+  record Scores(String command, List<Column> scorecard) {}
+
+  /** Adds the rows of the suites' systems, and returns all their columns. */
+  private static Scorecard scores(Path first, Path second, List<Row> rows) throws IOException {
+    Scores before = RunSummary.parse(first.resolve("suite.json"), Scores.class);
+    Scores after = RunSummary.parse(second.resolve("suite.json"), Scores.class);
+    rows.add(text("verdict", "command", before.command, after.command));
+    boolean single = before.scorecard.size() == 1 && after.scorecard.size() == 1;
+    List<Row> outages = new ArrayList<>();
+    for (Column one : before.scorecard) {
+      for (Column other : after.scorecard) {
+        if (single || one.system().equals(other.system())) {
+          String prefix = single ? "" : one.system() + ": ";
+          rows.add(text("systems", prefix + "version", one.version(), other.version()));
+          rows.add(text("systems", prefix + "timeouts", one.timeoutsText(), other.timeoutsText()));
+          outages.addAll(OutageGrowth.rows(prefix, times(one), times(other)));
+        }
+      }
+    }
+    rows.addAll(outages);
+    List<Column> columns = new ArrayList<>();
+    before.scorecard.forEach(it -> columns.add(moved(it, "first", first)));
+    after.scorecard.forEach(it -> columns.add(moved(it, "second", second)));
+    return new Scorecard(columns);
+  }
+
+  private static Row text(String group, String name, String first, String second) {
+    return new Row(group, name, first, second, Unit.TEXT, "");
+  }
+
+  private static List<OutageRow> times(Column column) {
+    return column.outages().stream().map(Scorecard.Measured::times).toList();
+  }
+
+  private static Column moved(Column column, String side, Path suite) {
+    return column.moved(column.system() + ", " + side, link -> suite + "/" + link);
   }
 
   private static Build finished(Path folder, Kind kind) throws IOException {

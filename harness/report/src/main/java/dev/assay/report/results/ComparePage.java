@@ -3,6 +3,7 @@ package dev.assay.report.results;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.text.Templates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,13 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The page of a {@link Comparison}; it opens from disk and needs no script. */
 public record ComparePage(
     Comparison comparison, Function<Path, String> links, Map<String, String> above) {
   private static final List<String> STYLES =
-      List.of("base", "sections", "results", "compare", "print");
+      List.of("base", "sections", "results", "compare", "suite", "scorecard", "print");
 
   /** Writes the page atomically, creating its folder if needed. */
   public static void write(Comparison comparison, Path file) throws IOException {
@@ -41,6 +43,20 @@ public record ComparePage(
         "Two " + runs.things() + " compared",
         STYLES,
         Templates.REPORT.render("results/compare.jte", new ComparePage(runs, links, above)));
+  }
+
+  /** With links to those runs that have not been pruned. */
+  Scorecard scorecard() {
+    UnaryOperator<String> link =
+        report -> {
+          Path file = Path.of(report.replace("\0", "")).normalize();
+          Path run = file.getParent();
+          return run != null && Files.isRegularFile(file)
+              ? links.apply(run).replace('\\', '/') + "/" + file.getFileName()
+              : "";
+        };
+    return new Scorecard(
+        comparison.scorecard().columns().stream().map(it -> it.moved(it.system(), link)).toList());
   }
 
   String link(Comparison.Side side) {

@@ -1,5 +1,6 @@
 package dev.assay.report.results;
 
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.text.TerminalText;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
@@ -12,13 +13,51 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Two runs, suites or searches side by side.
  *
  * @param things which of these, in the plural
+ * @param scorecard for suites, with links that begin with their folders
  */
-public record Comparison(String things, Side first, Side second, List<Row> rows) {
+public record Comparison(
+    String things, Side first, Side second, List<Row> rows, Scorecard scorecard) {
+  /** The group of the rows whose values are a median, the worst case and a count. */
+  static final String OUTAGES = "outages";
+
+  /** The names of the outages that have grown. */
+  public List<String> grown() {
+    return withState(OutageGrowth.Change.GROWN);
+  }
+
+  /** Whether the samples of any situation sufficed to show a change. */
+  public boolean couldShowGrowth() {
+    return Stream.of(
+            OutageGrowth.Change.GROWN, OutageGrowth.Change.SHRUNK, OutageGrowth.Change.NONE)
+        .anyMatch(it -> !withState(it).isEmpty());
+  }
+
+  private List<String> withState(OutageGrowth.Change change) {
+    return rows.stream()
+        .filter(it -> it.group.equals(OUTAGES) && it.state.equals(change.word()))
+        .map(Row::name)
+        .toList();
+  }
+
+  /** A sentence on the outages; empty if there are none. */
+  public String outagesText() {
+    if (rows.stream().noneMatch(it -> it.group.equals(OUTAGES))) {
+      return "";
+    }
+    if (!grown().isEmpty()) {
+      return "These outages have grown: " + String.join("; ", grown()) + ".";
+    }
+    return couldShowGrowth()
+        ? "No outage has grown."
+        : "There are too few comparable outages to tell whether they have grown.";
+  }
+
   /** {@code page} is the name of its page in its folder. */
   public record Side(Path folder, String page, String verdict, String reason) {}
 
@@ -36,7 +75,10 @@ public record Comparison(String things, Side first, Side second, List<Row> rows)
   public record Row(
       String group, String name, Object first, Object second, Unit unit, String state) {
     boolean differs() {
-      return !first.equals(second);
+      return group.equals(OUTAGES)
+          ? state.equals(OutageGrowth.Change.GROWN.word())
+              || state.equals(OutageGrowth.Change.SHRUNK.word())
+          : !first.equals(second);
     }
 
     boolean blank() {
@@ -91,6 +133,7 @@ public record Comparison(String things, Side first, Side second, List<Row> rows)
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("first", first.folder.toString());
     json.put("second", second.folder.toString());
+    json.put("grown", grown());
     json.put("rows", rows.stream().map(Comparison::toMap).toList());
     return json;
   }
@@ -122,7 +165,7 @@ public record Comparison(String things, Side first, Side second, List<Row> rows)
       if (!row.group().equals(group)) {
         group = row.group();
         lines.add("");
-        lines.add(group);
+        lines.add(group.equals(OUTAGES) ? group + ": median / worst (count)" : group);
       }
       String line =
           ("%s %-" + width + "s %-28s %-28s %s")
@@ -133,6 +176,9 @@ public record Comparison(String things, Side first, Side second, List<Row> rows)
                   TerminalText.line(row.words(row.second())),
                   row.change());
       lines.add(line.stripTrailing());
+    }
+    if (!outagesText().isEmpty()) {
+      lines.addAll(List.of("", TerminalText.line(outagesText())));
     }
     return lines;
   }

@@ -3,12 +3,15 @@ package dev.assay.report.results;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.OperationTally.Outcomes;
+import dev.assay.checker.situation.OutageMeter;
+import dev.assay.checker.situation.OutageRow;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.results.Comparison.Row;
 import dev.assay.report.results.Comparison.Unit;
 import dev.assay.report.results.RunSummary.Standing;
+import dev.assay.report.suite.Scorecard;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +38,7 @@ final class RunComparison {
     this.second = second;
     verdicts();
     setup();
+    rows.addAll(OutageGrowth.rows("", first.outages, second.outages));
     operations();
     latencies();
     faults();
@@ -42,7 +46,8 @@ final class RunComparison {
 
   static Comparison read(Path first, Path second) throws IOException {
     RunComparison runs = new RunComparison(RunFigures.read(first), RunFigures.read(second));
-    return new Comparison("runs", side(runs.first.run), side(runs.second.run), runs.rows);
+    return new Comparison(
+        "runs", side(runs.first.run), side(runs.second.run), runs.rows, Scorecard.NONE);
   }
 
   private static Comparison.Side side(RunSummary run) {
@@ -57,7 +62,17 @@ final class RunComparison {
     for (String name : names(figures -> figures.run().findings().guarantees())) {
       text("verdict", name, run -> run.findings().guarantees().getOrDefault(name, "–"));
     }
+    add("verdict", "slowest failover", Unit.TEXT, RunComparison::slowestFailover);
     text("verdict", "anomalies", run -> String.join(", ", run.findings().anomalies()));
+  }
+
+  private static String slowestFailover(RunFigures figures) {
+    return figures.outages.stream()
+        .filter(OutageRow::isFailover)
+        .map(OutageRow::worstMillis)
+        .max(Long::compare)
+        .map(it -> Wording.count(it) + " ms")
+        .orElse("");
   }
 
   private void setup() {
@@ -148,7 +163,8 @@ final class RunComparison {
       RunSummary run,
       Map<String, Outcomes> operations,
       Map<String, TimeBins.Quantiles> latency,
-      Map<String, List<FaultEpisode>> faults) {
+      Map<String, List<FaultEpisode>> faults,
+      List<OutageRow> outages) {
 
     /** Reads a run's folder; throws as {@code Comparison.read} does. */
     static RunFigures read(Path folder) throws IOException {
@@ -158,7 +174,8 @@ final class RunComparison {
       var faults = history.faults().stream().collect(Collectors.groupingBy(FaultEpisode::kind));
       Map<String, Outcomes> operations = new TreeMap<>();
       history.tallies(lines).forEach(tally -> operations.put(tally.f(), tally.total()));
-      return new RunFigures(run, operations, TimeBins.of(history).byKind(), faults);
+      List<OutageRow> outages = OutageRow.of(OutageMeter.of(lines).outages());
+      return new RunFigures(run, operations, TimeBins.of(history).byKind(), faults, outages);
     }
   }
 }

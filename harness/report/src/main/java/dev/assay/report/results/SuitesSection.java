@@ -64,8 +64,13 @@ final class SuitesSection {
     return result.page().isEmpty() ? Page.link(build.page()) : result.page();
   }
 
-  /** Its time without the year. */
-  static String heading(Build build) {
+  /** Its time without the year, and with seconds only if those tell it from another. */
+  String heading(Build build) {
+    boolean shared = shown.stream().filter(it -> minute(it).equals(minute(build))).count() > 1;
+    return shared ? RunsSection.began(build.began()).replaceFirst("^\\d{4}-", "") : minute(build);
+  }
+
+  private static String minute(Build build) {
     return build.name().replaceFirst("^\\d{4}-([^,]*).*", "$1");
   }
 }

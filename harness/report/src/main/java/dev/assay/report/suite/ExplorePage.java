@@ -1,5 +1,6 @@
 package dev.assay.report.suite;
 
+import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.PlainWords;
 import dev.assay.report.page.MessageDiagram;
@@ -9,6 +10,7 @@ import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.text.Templates;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -94,6 +96,16 @@ public final class ExplorePage {
 
   private RunFiles run(Finding finding) {
     return new RunFiles(file.resolveSibling(finding.report()).resolveSibling(""));
+  }
+
+  /** The link to the file with which another machine can replay it; empty if there is none. */
+  String pack(Finding finding) {
+    String link = "finding-" + finding.number() + "/finding.zip";
+    return Files.exists(file.resolveSibling(link)) ? link : "";
+  }
+
+  String resume() {
+    return table.command() + " --resume " + PastedCommand.quoted("" + file.resolveSibling(""));
   }
 
   static String diagramId(Finding finding) {

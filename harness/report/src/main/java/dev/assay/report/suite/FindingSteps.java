@@ -9,6 +9,7 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.run.CircumstanceFinder;
+import dev.assay.checker.run.Suspects;
 import dev.assay.checker.verdict.Circumstance;
 import dev.assay.checker.verdict.Remark;
 import dev.assay.core.run.RunFiles;
@@ -34,11 +35,12 @@ import tools.jackson.databind.json.JsonMapper;
  * The steps to a run's violation: its circumstances, without Assay's waits between them, and the
  * operations of its counterexample.
  *
+ * @param lead the likeliest fault and the deciding event; may be empty
  * @param sentences one for each step, in the order of time
  * @param notes on a known issue, and on what the disks had not synced at a computed crash
  */
-public record FindingSteps(List<String> sentences, List<String> notes) {
-  public static final FindingSteps NONE = new FindingSteps(List.of(), List.of());
+public record FindingSteps(String lead, List<String> sentences, List<String> notes) {
+  public static final FindingSteps NONE = new FindingSteps("", List.of(), List.of());
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int MOST_STEPS = 20;
@@ -76,12 +78,25 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
               .map(line -> line.path("index").asLong(-1))
               .collect(Collectors.toSet());
       List<Entry> evidence = history.stream().filter(it -> lines.contains(it.index())).toList();
-      List<Remark> remarks = new ArrayList<>(CircumstanceFinder.around(evidence, history));
+      var suspects =
+          new Suspects(
+              violation.path("name").asString(""), evidence, brokenLine(violation), history);
+      List<Remark> remarks = new ArrayList<>(CircumstanceFinder.around(suspects, history));
       knownIssue(violation).ifPresent(remarks::add);
       return of(remarks, evidence);
     } catch (IOException | JacksonException | HistoryException _) {
       return NONE;
     }
+  }
+
+  private static long brokenLine(JsonNode violation) {
+    return violation
+        .path("known")
+        .valueStream()
+        .filter(it -> it.path("broken").asBoolean(false))
+        .mapToLong(it -> it.path("index").asLong(-1))
+        .max()
+        .orElse(-1);
   }
 
   /** A verdict stored before 2.0 has it only as a line of the story. */
@@ -109,6 +124,7 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
   static FindingSteps of(List<? extends Remark> remarks, List<Entry> evidence) {
     List<Step> all = new ArrayList<>();
     List<String> notes = new ArrayList<>();
+    String lead = "";
     for (Remark remark : remarks) {
       switch (remark) {
         case Circumstance.Fault(String what, long from, long to, _) ->
@@ -118,6 +134,7 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
         case Circumstance.Crash(String what, long nanos, List<String> first) ->
             all.add(new Step(nanos, what + "; restarted first: " + String.join(", ", first)));
         case Circumstance.Unsynced _, Remark.KnownIssue _ -> notes.add(remark.sentence());
+        case Circumstance.Lead it -> lead = it.sentence();
         case Circumstance.Stretch _, Remark.Note _ -> {}
       }
     }
@@ -135,7 +152,7 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
       lines.add("… " + Wording.count(shown.left(), "further step") + "; see the run's report.");
     }
     lines.addAll(worded(shown.last()));
-    return new FindingSteps(List.copyOf(lines), List.copyOf(notes));
+    return new FindingSteps(lead, List.copyOf(lines), List.copyOf(notes));
   }
 
   private static List<String> worded(List<Step> steps) {
@@ -158,8 +175,11 @@ public record FindingSteps(List<String> sentences, List<String> notes) {
         OF_LIBRARY.contains(f) ? client : Objects.toString(operation.node(), "the cluster");
     String answer = Wording.cut(operation.answer(), LONGEST_VALUE);
     long end = operation.end(operation.start());
-    if (operation.outcome() == EntryType.OK
-        && (OF_HOLDER.contains(f) || LockStates.WORK.contains(f))) {
+    if (operation.outcome() == EntryType.OK && LockStates.WORK.contains(f)) {
+      String key = Objects.toString(operation.invocation().key(), "");
+      return new Step(end, client + " confirmed its hold with “" + ("alive " + key).strip() + "”");
+    }
+    if (operation.outcome() == EntryType.OK && OF_HOLDER.contains(f)) {
       boolean bare = answer.isEmpty() || (LockStates.GRANTS.contains(f) && lacksToken(operation));
       return new Step(end, client + " succeeded in " + asked + (bare ? "" : " with " + answer));
     }

@@ -145,10 +145,12 @@ public record SearchSummary(
       long confirmedMillis,
       List<String> steps,
       List<String> notes,
+      String lead,
       List<String> exit) {
     /** The file of an earlier release has no notes, and no lines on an exit. */
     public Finding {
       notes = Objects.requireNonNullElse(notes, crash);
+      lead = Objects.requireNonNullElse(lead, "");
       exit = Objects.requireNonNullElse(exit, List.of());
     }
 
@@ -189,6 +191,7 @@ public record SearchSummary(
           confirmedMillis,
           steps,
           notes,
+          lead,
           exit);
     }
   }

@@ -22,6 +22,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     String took = Markdown.text(Wording.lasting(table.millis() * 1_000_000));
     String about = Markdown.text(table.subject()) + "; seed " + table.seed() + "; took " + took;
     out.paragraph(about + ". To repeat: " + Markdown.code(table.command()));
+    scorecard();
     rows();
     explanations();
     if (!table.notProven().isEmpty()) {
@@ -30,6 +31,22 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     }
     table.notes().forEach(note -> out.line("- " + Markdown.text(note)));
     return out.written();
+  }
+
+  private void scorecard() {
+    Scorecard card = table.scorecard();
+    if (card.columns().size() < 2 && card.mainOutages().isEmpty()) {
+      return;
+    }
+    List<List<String>> cells = card.cells();
+    for (List<String> row : cells) {
+      out.row(row.stream().map(Markdown::text).toArray(String[]::new));
+      if (row.equals(cells.getFirst())) {
+        out.line("|---".repeat(row.size()) + "|");
+      }
+    }
+    out.line("");
+    out.paragraph(Markdown.text(card.legend()));
   }
 
   private void rows() {

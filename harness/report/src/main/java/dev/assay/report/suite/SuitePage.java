@@ -14,7 +14,8 @@ import java.util.Map;
 
 /** Writes {@code suite.html}: the failures by their probable cause, and then all other runs. */
 public record SuitePage(SuiteTable table, Path file) {
-  private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
+  private static final List<String> STYLES =
+      List.of("base", "sections", "suite", "scorecard", "print");
 
   /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {

@@ -32,6 +32,7 @@ public record SuiteTable(
     List<Case> rows,
     List<Kind> kinds,
     List<SituationRow> situations,
+    Scorecard scorecard,
     List<String> notes,
     Map<String, String> versions) {
   public SuiteTable {
@@ -44,6 +45,14 @@ public record SuiteTable(
 
   /** A fault kind, the number of finished runs that requested it, and how many proved it. */
   public record Kind(String word, int asked, int proven) {}
+
+  /** The key among the versions for the commit that a CI job has tested. */
+  public static final String TESTED_COMMIT = "tested commit";
+
+  String commit() {
+    String whole = versions.getOrDefault(TESTED_COMMIT, "");
+    return whole.substring(0, Math.min(8, whole.length()));
+  }
 
   long count(Status status) {
     return rows.stream().filter(row -> row.status() == status).count();

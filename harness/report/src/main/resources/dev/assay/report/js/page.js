@@ -11,7 +11,7 @@ function markItem(mark) {
 }
 
 function faultItem(fault) {
-  return { from: fault.asked, to: fault.healed, words: faultLines(fault) };
+  return { fault: fault.id, from: fault.asked, to: fault.healed, words: faultLines(fault) };
 }
 
 // A moment, with the faults and the operations that were under way.
@@ -33,7 +33,9 @@ function momentItem(data, operations, time) {
 // Ties the timeline and the logs together: both show what is selected.
 function selection(data, operations, view, picture) {
   const said = document.getElementById("timeline-said");
+  let marked = {};
   const mark = (item, prefix) => {
+    marked = item;
     picture.select(item);
     said.textContent = (prefix || "") + item.words.join(" · ");
   };
@@ -46,6 +48,7 @@ function selection(data, operations, view, picture) {
   const logs = (item) => showLogs({ from: item.from, to: item.to,
     title: item.words[0] + (item.instant ? "" : ", " + moment(item.from, 1000) + " – " + moment(item.to, 1000)) });
   return {
+    marked: () => marked,
     start: (item) => item ? logs(item) : showLogs({ from: data.begin, to: data.begin, title: "" }),
     select(item) {
       mark(item);
@@ -71,7 +74,7 @@ function evidence(data, operations) {
 function deepLinks(data, operations, view, filter, selected, stops) {
   const stage = document.querySelector("#timeline .stage");
   let current = -1;
-  let chosen = "";
+  const logFilters = [...document.getElementById("log-filters")?.elements ?? []].filter((one) => one.name);
 
   // The stretch that a moment of the address means.
   function stretch(text) {
@@ -91,7 +94,6 @@ function deepLinks(data, operations, view, filter, selected, stops) {
       return;
     }
     current = stop;
-    chosen = String(index);
     selected.goTo(stop < 0 ? operationItem(data, operations, i) : stops[stop]);
   }
 
@@ -102,7 +104,8 @@ function deepLinks(data, operations, view, filter, selected, stops) {
     }
     const asked = new URLSearchParams(hash);
     filter.set(Object.fromEntries(asked));
-    chosen = "";
+    logFilters.filter((one) => asked.has("log-" + one.name))
+      .forEach((one) => one.value = asked.get("log-" + one.name));
     const fault = data.faults.find((one) => String(one.id) === asked.get("fault"));
     if (fault) {
       selected.goTo(faultItem(fault));
@@ -120,9 +123,12 @@ function deepLinks(data, operations, view, filter, selected, stops) {
   function address() {
     const { from, to } = view.state;
     const parts = ["t=" + Math.round(Math.max(0, from)) + "-" + Math.round(to)];
-    if (chosen !== "") {
-      parts.push("op=" + chosen);
+    const { line: index, fault } = selected.marked();
+    if (index !== undefined || fault !== undefined) {
+      parts.push(fault === undefined ? "op=" + index : "fault=" + fault);
     }
+    logFilters.filter((one) => one.selectedIndex > 0 || (one.selectedIndex === undefined && one.value !== ""))
+      .forEach((one) => parts.push("log-" + one.name + "=" + encodeURIComponent(one.value)));
     for (const [name, value] of Object.entries(filter.read())) {
       if (value !== "") {
         parts.push(name + "=" + encodeURIComponent(value));
@@ -137,12 +143,17 @@ function deepLinks(data, operations, view, filter, selected, stops) {
     }
     current = current < 0 && step < 0 ? stops.length - 1
       : (current + step + stops.length) % stops.length;
-    chosen = String(stops[current].line);
     selected.goTo(stops[current], (current + 1) + " of " + stops.length + ": ");
     stage.scrollIntoView({ block: "nearest" });
   }
 
   window.addEventListener("hashchange", follow);
+  // A browser reports no change if a link is followed twice in a row.
+  document.addEventListener("click", (event) => {
+    if (event.target.closest("a")?.getAttribute("href") === location.hash) {
+      window.dispatchEvent(new HashChangeEvent("hashchange"));
+    }
+  });
   return { follow, nextFlagged, address };
 }
 

@@ -74,6 +74,7 @@ class ExplorePageTest {
         2,
         List.of("A step. " + text),
         List.of("A note. " + text),
+        "",
         List.of("It reported: " + text, "  at apply " + text));
   }
 

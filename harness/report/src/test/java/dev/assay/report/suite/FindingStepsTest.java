@@ -91,6 +91,7 @@ class FindingStepsTest {
     assertThat(FindingSteps.of(files, "A node exited. Slow."))
         .isEqualTo(
             new FindingSteps(
+                "",
                 List.of(
                     "At 0.002 s: n2 replaces n1 as leader.",
                     "At 0.610 s: client 3 succeeded in “acquire x”."),

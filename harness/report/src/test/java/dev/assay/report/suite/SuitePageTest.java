@@ -188,6 +188,7 @@ final class SuitePageTest {
         List.of(rows),
         List.of(new Kind("kill", 1, 1), new Kind("pause", 1, 0)),
         List.of(),
+        Scorecard.NONE,
         List.of("A waiver expired."),
         Map.of("assay", "test"));
   }

@@ -91,6 +91,11 @@ public final class EtcdSystem
   private volatile boolean foreign;
 
   @Override
+  public Map<String, String> usualSettings() {
+    return USUAL;
+  }
+
+  @Override
   public String name() {
     return "etcd";
   }

@@ -150,6 +150,11 @@ public final class ReferenceSystem
   }
 
   @Override
+  public Map<String, String> usualSettings() {
+    return SMALL;
+  }
+
+  @Override
   public String name() {
     return "reference";
   }

@@ -111,6 +111,11 @@ public final class ZooKeeperSystem
   }
 
   @Override
+  public Map<String, String> usualSettings() {
+    return USUAL;
+  }
+
+  @Override
   public String name() {
     return "zookeeper";
   }

@@ -1,0 +1,38 @@
+package dev.assay.report.text;
+
+import dev.assay.checker.situation.OutageRow;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Outages for the terminal, with one line for each situation. The pages have all of them. */
+public final class OutageLines {
+  private OutageLines() {}
+
+  /** Those among other faults are shown only if there are no others. */
+  public static List<String> of(List<OutageRow> rows) {
+    List<OutageRow> plain = rows.stream().filter(OutageRow::isPlain).toList();
+    Map<String, List<OutageRow>> situations =
+        (plain.isEmpty() ? rows : plain)
+            .stream()
+                .collect(
+                    Collectors.groupingBy(
+                        OutageRow::situation, LinkedHashMap::new, Collectors.toList()));
+    if (situations.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("  outages on %s time:".formatted(rows.getFirst().clock()));
+    int width = situations.keySet().stream().mapToInt(String::length).max().orElseThrow();
+    situations.forEach((situation, own) -> {
+      String figures =
+          own.stream()
+              .map(row -> row.until().word() + " " + row.figures())
+              .collect(Collectors.joining("; "));
+      lines.add(("    %-" + width + "s  %s").formatted(TerminalText.line(situation), figures));
+    });
+    return lines;
+  }
+}
