@@ -28,6 +28,7 @@ nav:
       - guides/java.md
       - guides/your-lock.md
       - guides/deployment.md
+      - guides/scorecard.md
       - guides/search.md
       - guides/report.md
       - guides/finding.md

@@ -5,7 +5,7 @@ programs: [consul, curl, gzip, python3]
 port: 8500
 settings:
   mode: [strong, weak]  # client.py reads with ?consistent or ?stale
-  raft_multiplier: 1  # the production setting: Raft's timeouts are 1 s
+  raft-multiplier: 1  # the production setting: Raft's timeouts are 1 s
 lists:
   others: {each: '"{{host}}"', self: false}
 files:
@@ -20,7 +20,7 @@ files:
     disable_update_check = true
     session_ttl_min = "2s"
     ports { http = {{port}}, dns = -1, serf_wan = -1 }
-    performance { raft_multiplier = {{set.raft_multiplier}} }
+    performance { raft_multiplier = {{set.raft-multiplier}} }
     autopilot { cleanup_dead_servers = false }  # a node that is down stays a voter
 command: exec consul agent -config-file {{folder}}/consul.hcl -data-dir {{data}}
 hooks:

@@ -5,6 +5,7 @@ import static dev.assay.core.run.Arguments.require;
 import dev.assay.checker.RefusedName;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.run.FaultPolicy;
@@ -186,7 +187,9 @@ public final class FaultSchedule {
 
   private ScriptedRun probed(RunSpec spec, TestDefinition test) {
     ScriptedRun run = on(spec, test.nodeGroups(), ClientSteps.meant(steps, test));
-    boolean saved = keys.containsKey("rate") && keys.containsKey("nodes");
+    boolean saved =
+        (keys.containsKey("rate") && keys.containsKey("nodes"))
+            || Plan.of(run.plan()).hasOnlyStretches();
     Variety variety = run.spec().variety();
     return saved || !test.spec().variety().probes()
         ? run

@@ -45,7 +45,7 @@ final class DeletesTest {
   /** The stored variety must say the same as the workload. */
   private static boolean deletes(TestDefinition test) {
     List<String> chosen = ((BuiltInWorkload) test.workload()).chosen();
-    assertThat(test.spec().variety().features().chosen()).isEqualTo(chosen);
+    assertThat(test.spec().variety().withProbes(false).features().chosen()).isEqualTo(chosen);
     return chosen.contains(BuiltInWorkload.DELETES);
   }
 
@@ -53,7 +53,7 @@ final class DeletesTest {
   void aNewRunDeletesAndStoresThatButAnEarlierRunDoesNot() throws IOException {
     TestDefinition test = fresh("read write delete");
     assertThat(deletes(test)).isTrue();
-    assertThat(test.spec().variety().entries()).isEqualTo(Map.of("with", "deletes"));
+    assertThat(test.spec().variety().entries()).isEqualTo(Map.of("with", "deletes,probes"));
     assertThat(deletes(defined(stored("read write delete")))).isFalse();
   }
 

@@ -62,9 +62,25 @@ final class HoldsReportTest {
         .contains(
             "|client 0|1.000 s|3.600 s|holds (2 confirmations, the last at 3.400 s), then begins")
         .contains("|client 1|3.000 s|5.000 s|holds (no confirmation), until the run ends|")
-        .contains("|client 0|1.500 s|5.000 s|client-clock-jump|")
+        .contains("|client 0|1.500 s|5.000 s|client-clock-jump of client 0|")
         .contains("|servers|2.500 s|2.600 s|kill of n2|")
         .contains("A lease lasts 2.0 s.", "sees neither the client's own renewals");
+  }
+
+  @Test
+  void aStaleReleaseAndItsFaultComeFirstWithoutBystandersOrLaterFaults() throws IOException {
+    call(90, 100, 2, "acquire", null);
+    twoHolders();
+    call(2_800, 2_810, 2, "release", null);
+    fault(200, 2_750, "client-pause", Map.of("clients", List.of(2L)));
+    fault(1_100, 2_950, "client-cut", Map.of("clients", List.of(7L)));
+    fault(3_100, 3_300, "kill", Map.of("nodes", List.of("n2")));
+    assertThat(page(new MutualExclusionChecker()).replaceFirst("(?s)>The proof</h2>.*", ""))
+        .containsSubsequence(
+            "It followed the client-pause of client 2, from 0.2000 s to 2.7500 s, which outlasted",
+            "client 2, a former holder, sent a stale release during the hold of client 0",
+            ">stale release<")
+        .doesNotContain("client-cut of client 7", "kill of n2");
   }
 
   @Test
@@ -139,7 +155,7 @@ final class HoldsReportTest {
       call(millis, millis + 1, 39, "alive", null);
       call(millis, millis + 1, (int) (millis / 10 % 30), "acquire", "held");
     }
-    for (long millis = 2_000; millis < 12_000; millis += 1_000) {
+    for (long millis = 200; millis < 700; millis += 50) {
       fault(millis, millis + 10, "kill", Map.of("nodes", List.of("n1")));
     }
     String page = page(new MutualExclusionChecker());

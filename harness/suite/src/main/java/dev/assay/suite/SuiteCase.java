@@ -83,6 +83,11 @@ public record SuiteCase(
     return usual == 0 || cover == null ? usual : usual + cover.waitMillis();
   }
 
+  /** Only that run repeats its situations. */
+  private boolean isOfFailovers() {
+    return cover != null && Set.copyOf(cover.rows()).size() < cover.rows().size();
+  }
+
   private boolean hasStretches() {
     return !run.spec().faultPolicy().swarm().isEmpty();
   }
@@ -110,10 +115,14 @@ public record SuiteCase(
       rounds.put(each, first ? 0 : each.cover != null ? 1 : 2);
     }
     order.sort(Comparator.comparing(each -> rounds.getOrDefault(each, 0)));
+    if (request.systems().size() > 1) {
+      // Without these, the systems could not be compared.
+      order.sort(Comparator.comparing(each -> !each.isRequired() && !each.isOfFailovers()));
+    }
     return order;
   }
 
   private int rank() {
-    return isRequired() ? 0 : hasStretches() ? 1 : cover == null ? 2 : 3;
+    return isRequired() ? 0 : hasStretches() ? 1 : cover == null ? 2 : isOfFailovers() ? 4 : 3;
   }
 }

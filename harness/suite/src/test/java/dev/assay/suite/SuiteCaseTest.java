@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
 import dev.assay.nemesis.FaultFit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class SuiteCaseTest {
@@ -67,6 +71,38 @@ final class SuiteCaseTest {
     assertThat(order.subList(0, 3)).allMatch(SuiteCase::isRequired);
     assertThat(order.get(3).name()).isEqualTo("register on reference, mixed");
     assertThat(order.subList(4, 6)).allMatch(it -> it.name().endsWith("further situations"));
+    assertThat(order.get(7).name()).isEqualTo("failovers on reference");
+  }
+
+  @Test
+  void severalSystemsGetTheSameRunsAndBeginWithTheirFailovers() {
+    SuiteRequest one = request(1, 1);
+    SuiteRequest.Tested first = one.systems().getFirst();
+    var twin =
+        new SuiteRequest.Tested(
+            "twin", first.means(), first.unserved(), first.traits(), Map.of(), null);
+    var request =
+        new SuiteRequest(
+            one.profile(),
+            one.base(),
+            List.of(first, twin),
+            one.workloads(),
+            List.of(),
+            1,
+            one.fit());
+    List<SuiteCase> all = new ArrayList<>(cases(request));
+    all.addAll(new SuiteSituations(request).planned());
+    Map<String, List<List<Object>>> runs = new TreeMap<>();
+    for (SuiteCase each : all) {
+      RunSpec spec = each.run().spec();
+      runs.computeIfAbsent(spec.system(), _ -> new ArrayList<>())
+          .add(Arrays.asList(spec.workload(), spec.faults(), spec.seed(), each.run().plan()));
+    }
+    assertThat(runs.get("twin"))
+        .isNotEmpty()
+        .hasSameElementsAs(runs.getOrDefault("reference", List.of()));
+    assertThat(SuiteCase.inOrder(request, all).subList(6, 8))
+        .allMatch(it -> it.name().startsWith("failovers on"));
   }
 
   @Test

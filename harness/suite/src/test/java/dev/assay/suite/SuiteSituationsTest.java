@@ -52,7 +52,8 @@ final class SuiteSituationsTest {
   }
 
   private static SuiteRun reaching(SuiteCase test, Judgement judgement) {
-    Map<String, Long> seen = aims(test).stream().collect(Collectors.toMap(it -> it, _ -> 1L));
+    Map<String, Long> seen =
+        aims(test).stream().collect(Collectors.toMap(it -> it, _ -> 1L, Long::sum));
     return Requests.ended(test, judgement, Waivers.NONE, seen);
   }
 
@@ -62,11 +63,12 @@ final class SuiteSituationsTest {
     assertThat(summary.verdict()).isEqualTo(Verdict.VALID);
     assertThat(runs)
         .extracting(run -> run.test().name())
-        .containsExactly(REQUIRED, "registers on reference, further situations");
+        .containsExactly(
+            REQUIRED, "registers on reference, further situations", "failovers on reference");
     assertThat(situations.table())
         .filteredOn(SituationRow::required)
         .hasSize(3)
-        .allMatch(row -> row.count() == 1 && row.reports().equals(List.of("run/report.html")));
+        .allMatch(row -> row.count() >= 1 && row.reports().equals(List.of("run/report.html")));
   }
 
   @Test

@@ -166,7 +166,7 @@ class JudgeTest {
             "unavailable":[{"fault":"kill-leader","why":"no \\"leader\\""},\
             {"fault":"pause","why":"no signals"}]\
             """)
-        .contains("\"story\":[\"Let ")
+        .containsPattern("\"story\":\\[\"(It followed|No fault)[^\"]*\",\"Let ")
         .contains("\"evidence\":[{\"index\":");
   }
 

@@ -129,9 +129,10 @@ class MajorityProgressTest {
             asked("n2", 13_200, 17_900, "ok"),
             asked("n3", 10_300, 17_900, "fail"));
     assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.VALID);
-    assertThat(guarantee.details())
-        .containsAllEntriesOf(Map.of("judged", 1L, "faults", 1L, "millis", 3_599L));
-    assertThat(guarantee.reason()).contains("served within 3599 ms (tested once; limit: 5000 ms).");
+    assertThat(guarantee.details()).containsAllEntriesOf(Map.of("judged", 1L, "faults", 1L));
+    // Reads show that the majority has served, but not when it could write again.
+    assertThat(guarantee.reason())
+        .contains("served within the limit (tested once; limit: 5000 ms).");
   }
 
   /** From 10.1 s to 17 s, n1 and n3 cannot reach each other. All nodes have served before. */

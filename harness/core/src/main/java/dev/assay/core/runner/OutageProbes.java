@@ -33,8 +33,13 @@ public final class OutageProbes {
 
   private static final int MOST_PROGRAMS = 4;
 
-  /** On real time, starting programs may take one part in so many of the time. */
-  private static final int STARTING_SHARE = 4;
+  /** Programs start at most this many of their start-up times apart, to spare the processors. */
+  private static final int STARTS_APART = 4;
+
+  /** On virtual time, a start costs far more processor time than it seems to take. */
+  private static final int VIRTUAL_STARTS_APART = 20;
+
+  private static final long FIRST_START_NANOS = 2_000_000_000;
 
   private static final int FIRST_PROCESS = 2 * Actor.Client.FIRST_OBSERVER;
   private static final String KEY = "probe";
@@ -50,6 +55,10 @@ public final class OutageProbes {
   private boolean ticking;
   private boolean closed;
   private int opened;
+
+  /** The least time between two starts of a lane's programs; -1 until one has started. */
+  private long spacingNanos = -1;
+
   private long written;
 
   /**
@@ -73,7 +82,8 @@ public final class OutageProbes {
     if (entry.type() == EntryType.EVENT && entry.f().equals(Events.PHASE)) {
       if ("final".equals(entry.value())) {
         close();
-      } else if ("main".equals(entry.value()) && !setUp) {
+      } else if ("main".equals(entry.value())) {
+        // This sets the register up, or shows how long a program takes to start.
         turns.post(writes::probe);
       }
     }
@@ -160,16 +170,20 @@ public final class OutageProbes {
       }
     }
 
+    /** Opening includes a first read, which may be lost like any request. */
     private void sendOnceOpen(Prober prober, SlowToOpen slow) {
       long since = turns.now();
-      int share = Machine.current().isVirtual() ? 1 : STARTING_SHARE;
-      nextOpeningNanos = Long.MAX_VALUE;
+      int apart = Machine.current().isVirtual() ? VIRTUAL_STARTS_APART : STARTS_APART;
+      nextOpeningNanos =
+          since + (!source.programs ? 0 : spacingNanos < 0 ? FIRST_START_NANOS : spacingNanos);
       prober.busy = true;
       probers.add(prober);
       slow.open(() ->
           turns.post(() -> {
-            nextOpeningNanos = since + share * (turns.now() - since);
             if (probers.contains(prober)) {
+              long spacing = Math.max(2 * TICK_NANOS, apart * (turns.now() - since));
+              spacingNanos = spacingNanos < 0 ? spacing : Math.min(spacingNanos, spacing);
+              nextOpeningNanos = Math.min(nextOpeningNanos, since + spacingNanos);
               send(prober);
             }
           }));
@@ -206,7 +220,7 @@ public final class OutageProbes {
       } else if (outcome instanceof Outcome.Ok && operation.equals(Operation.SET_UP)) {
         setUp = true;
         drop(prober);
-      } else if (outcome instanceof Outcome.Ok) {
+      } else if (outcome instanceof Outcome.Ok && meter.isWatching()) {
         Map<String, Object> value = new TreeMap<>(Map.of("node", prober.node));
         value.put(OutageMeter.OPERATION, kind.word());
         value.put(OutageMeter.SENT, sentNanos);

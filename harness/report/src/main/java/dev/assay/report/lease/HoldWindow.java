@@ -109,7 +109,7 @@ final class HoldWindow {
 
   private static String label(FaultEpisode fault) {
     String nodes = fault.nodes().isEmpty() ? fault.targets() : String.join(", ", fault.nodes());
-    String targets = fault.clients().size() > 2 ? "" : nodes;
+    String targets = fault.clients().size() > 1 ? "" : nodes;
     return fault.label()
         + (targets.isEmpty() ? "" : " of " + targets)
         + (fault.proven() ? "" : " (not proven)");

@@ -91,7 +91,7 @@ class FindingStepsTest {
     assertThat(FindingSteps.of(files, "A node exited. Slow."))
         .isEqualTo(
             new FindingSteps(
-                "",
+                "No fault preceded it.",
                 List.of(
                     "At 0.002 s: n2 replaces n1 as leader.",
                     "At 0.610 s: client 3 succeeded in “acquire x”."),
@@ -113,7 +113,7 @@ class FindingStepsTest {
         .containsExactly(
             "At 0.610 s: process 1 succeeded in “acquire x”.",
             "At 0.710 s: process 2 succeeded in “acquire x” with {token: 7}.",
-            "At 0.810 s: process 1 succeeded in “alive x”.");
+            "At 0.810 s: process 1 confirmed its hold with “alive x”.");
   }
 
   @Test
