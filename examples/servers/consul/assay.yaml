@@ -6,8 +6,7 @@ port: 8500
 settings:
   mode: [strong, weak]  # client.py reads with ?consistent or ?stale
   raft-multiplier: 1  # the production setting: Raft's timeouts are 1 s
-lists:
-  others: {each: '"{{host}}"', self: false}
+lists: {others: {each: '"{{host}}"', self: false}}
 files:
   consul.hcl: |
     server = true

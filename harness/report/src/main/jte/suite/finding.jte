@@ -19,9 +19,10 @@
 !{boolean live = finding.crash().isEmpty();}
 @template.parts.repeat(live ? "Replay" : "Start the cluster on this data", finding.again())
 <p class="note">
-  Elsewhere, @if(!page.pack(finding).isEmpty())give <a href="${page.pack(finding)}">finding.zip</a>
-  to <code>--replay</code>, or @endif run
-  <a href="finding-${finding.number()}.schedule">its schedule</a> with <code>--schedule</code>.
+  !{String schedule = "finding-" + finding.number() + ".schedule";}
+  On another machine, give <a href="${schedule}">its schedule</a> to <code>--schedule</code>@if(
+      !page.pack(finding).isEmpty()), or <a href="${page.pack(finding)}">finding.zip</a> to <code
+      >--replay</code>@endif.
 </p>
 <p class="note">
   Found after ${ExplorePage.lasting(finding.foundMillis())}; ${finding.state()}. @if(

@@ -21,8 +21,8 @@
                 –
               @else
                 !{OutageRow times = cell.times();}
-                <b>${Wording.count(times.medianMillis())}</b> /
-                ${Wording.count(times.worstMillis())} ms
+                !{String worst = Wording.count(times.worstMillis());}
+                <b>${Wording.count(times.medianMillis())}</b> / ${worst} ms
                 @if(!times.caveat().isEmpty())<small>${times.caveat()}</small>@endif
                 @template.suite.runLinks(cell.reports(), times.count(), "time")
               @endif

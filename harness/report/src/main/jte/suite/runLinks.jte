@@ -8,7 +8,7 @@
   <small>
     ${Wording.count(count, unit)}${reports.isEmpty() ? "" : ":"}
     @for(int at = 0; at < reports.size(); at++)
-      <a href="${Page.link(reports.get(at))}">run ${at + 1}</a>
+      ${at == 0 ? " " : ", "}<a href="${Page.link(reports.get(at))}">run ${at + 1}</a>
     @endfor
   </small>
 @endif

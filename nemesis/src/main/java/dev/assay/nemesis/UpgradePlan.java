@@ -67,8 +67,8 @@ final class UpgradePlan {
 
   private static PlannedFault step(String kind, String node, List<String> group) {
     List<String> order = Stream.concat(Stream.of(node), group.stream()).distinct().toList();
-    return new PlannedFault(
-        0, kind, 0, STEP_NANOS, Map.of(Parameters.ORDER, order, Parameters.SIZE, 1L));
+    return new PlannedFault(0, kind, 0, STEP_NANOS, Map.of(Parameters.ORDER, order))
+        .with(Parameters.SIZE, 1L);
   }
 
   /** Delays the faults that begin after {@code due} by one turn, and returns that turn's time. */

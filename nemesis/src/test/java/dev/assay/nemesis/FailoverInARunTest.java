@@ -8,6 +8,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.run.FaultTally;
 import dev.assay.checker.run.ProgressChecker;
 import dev.assay.checker.run.RecoveryChecker;
+import dev.assay.checker.situation.OutageMeter;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.ActionKind;
@@ -184,7 +185,12 @@ class FailoverInARunTest {
 
   private record Ran(List<String> kinds, List<PlannedFault> plan, List<Entry> history) {
     Guarantee progress() {
-      return new ProgressChecker().check(history, Limits.DEFAULT).getFirst();
+      // The store's only operation needs its leader, as a write would.
+      List<Entry> writes =
+          history.stream().map(it -> it.f().equals("read") ? it.withF("add") : it).toList();
+      return new ProgressChecker((_, faults) -> OutageMeter.slowestFailoverMillis(writes, faults))
+          .check(history, Limits.DEFAULT)
+          .getFirst();
     }
 
     long mainMillis() {

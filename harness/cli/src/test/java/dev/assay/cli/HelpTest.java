@@ -220,7 +220,8 @@ final class HelpTest {
       assertThat(refusal(command, file))
           .contains("nme")
           .isEqualTo(refusal(command, "--file", file));
-      assertThat(refusal(command, file, "--file", file)).contains("two descriptions");
+      assertThat(refusal(command, file, "--file", file))
+          .contains(command.equals("suite") ? "nme" : "two descriptions");
       assertThat(error(command, "pause"))
           .isEqualTo("'pause' is neither an option nor a description file");
     }

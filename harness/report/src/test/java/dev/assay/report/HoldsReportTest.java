@@ -10,6 +10,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.RoleAnswer;
 import dev.assay.checker.invariant.RoleAnswer.Role;
+import dev.assay.checker.judge.LikeliestCause;
 import dev.assay.checker.lease.GrantChecker;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.LeaseKeptChecker;
@@ -235,8 +236,8 @@ final class HoldsReportTest {
     all.sort(Comparator.comparingLong(Entry::time));
     List<Entry> history =
         IntStream.range(0, all.size()).mapToObj(i -> all.get(i).withIndex(i)).toList();
-    Guarantee broken =
-        CircumstanceFinder.addedTo(checker.check(history, Limits.DEFAULT).getFirst(), history);
+    Guarantee found = checker.check(history, Limits.DEFAULT).getFirst();
+    Guarantee broken = CircumstanceFinder.addedTo(LikeliestCause.addedTo(found, history), history);
     assertThat(broken.verdict()).as(broken.reason()).isEqualTo(Verdict.INVALID);
     return written(
         Samples.input(

@@ -12,6 +12,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.cover.CoverRun;
 import dev.assay.engine.cover.CoverScope;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.history.fault.FaultKind;
 import dev.assay.report.suite.SituationRow;
 import dev.assay.report.suite.Status;
@@ -82,8 +83,7 @@ final class SuiteSituations {
             .map(it -> new Row(it.situation(), Tier.SINGLE, it.kind()))
             .toList();
     if (removals.isEmpty()
-        || request.hosting().deterministic()
-        || !request.base().bug().isEmpty()) {
+        || !TestSetup.withProbes(request.base(), request.hosting()).variety().probes()) {
       return Optional.empty();
     }
     RandomGenerator random = seed().fork("failovers").random();

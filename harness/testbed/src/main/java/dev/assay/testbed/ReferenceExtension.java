@@ -49,6 +49,11 @@ public final class ReferenceExtension implements SystemExtension {
 
   private record Extended(String name, SystemProvider plain) implements SystemProvider {
     @Override
+    public Map<String, String> usualSettings() {
+      return plain.usualSettings();
+    }
+
+    @Override
     public Map<String, String> stockSettings() {
       return plain.stockSettings();
     }

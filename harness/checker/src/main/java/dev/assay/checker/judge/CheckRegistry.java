@@ -51,6 +51,7 @@ import dev.assay.checker.run.RecoveryChecker;
 import dev.assay.checker.sequence.SequenceChecker;
 import dev.assay.checker.session.SessionOrderChecker;
 import dev.assay.checker.set.SetChecker;
+import dev.assay.checker.situation.OutageMeter;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.txn.TxnChecker;
 import dev.assay.checker.watch.WatchChecker;
@@ -177,7 +178,7 @@ public final class CheckRegistry {
             new AssertionChecker(),
             new NodeDeathChecker(),
             new RecoveryChecker(),
-            new ProgressChecker(),
+            new ProgressChecker(OutageMeter::slowestFailoverMillis),
             new ExercisedChecker());
     return Stream.concat(ofData.stream(), ofRun.stream()).toList();
   }

@@ -53,6 +53,7 @@ public final class Judge {
     for (Checker checker : checkers) {
       ask(checker, checked, limits).stream()
           .map(each -> MissingAtEnd.addedTo(each, checked))
+          .map(each -> LikeliestCause.addedTo(each, checked))
           .forEach(each -> guarantees.add(CircumstanceFinder.addedTo(each, checked)));
     }
     if (overrun != null) {

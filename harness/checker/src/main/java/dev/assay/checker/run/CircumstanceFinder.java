@@ -47,7 +47,7 @@ public final class CircumstanceFinder {
         : guarantee;
   }
 
-  /** The lead, the suspect stretches, the nearest other suspects and elections, and crashes. */
+  /** The suspect stretches, the nearest other suspects and elections, and crashes. */
   public static List<Circumstance> around(Suspects suspects, List<Entry> history) {
     List<Entry> evidence = suspects.evidence();
     List<Circumstance> all = new ArrayList<>();
@@ -58,7 +58,6 @@ public final class CircumstanceFinder {
         all.isEmpty() ? 0 : RecordedStretch.all(RecordedFault.all(history)).getLast().nextLine();
     all.addAll(since(line, history, suspects));
     all.addAll(crashes(history));
-    suspects.lead().ifPresent(all::addFirst);
     return List.copyOf(all);
   }
 

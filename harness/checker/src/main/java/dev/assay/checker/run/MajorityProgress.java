@@ -8,7 +8,6 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.run.MajoritySilences.Silence;
 import dev.assay.checker.run.MajorityWindows.Window;
-import dev.assay.checker.situation.OutageMeter;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -33,19 +33,27 @@ final class MajorityProgress {
   private final long failoverMillis;
   private final AnsweredOperations answers;
   private final GapExcuses gaps;
-  private final List<Entry> history;
+  private final Function<Set<Long>, OptionalLong> timer;
 
-  private MajorityProgress(long failoverMillis, AnsweredOperations answers, List<Entry> history) {
+  private MajorityProgress(
+      long failoverMillis,
+      AnsweredOperations answers,
+      GapExcuses gaps,
+      Function<Set<Long>, OptionalLong> timer) {
     this.failoverMillis = failoverMillis;
     this.answers = answers;
-    this.gaps = new GapExcuses(history);
-    this.history = history;
+    this.gaps = gaps;
+    this.timer = timer;
   }
 
-  static Guarantee check(List<Entry> history, List<RecordedFault> faults, long failoverMillis) {
+  static Guarantee check(
+      List<Entry> history,
+      List<RecordedFault> faults,
+      long failoverMillis,
+      Function<Set<Long>, OptionalLong> timer) {
     AnsweredOperations answers = AnsweredOperations.of(history);
     MajorityWindows.Found found = MajorityWindows.of(history, faults, answers);
-    var progress = new MajorityProgress(failoverMillis, answers, history);
+    var progress = new MajorityProgress(failoverMillis, answers, new GapExcuses(history), timer);
     Guarantee result = progress.checkWindows(found.windows());
     long unchecked = found.unrecoveredNanos() / NANOS_PER_MILLI;
     if (result.verdict() != Verdict.VALID) {
@@ -145,7 +153,7 @@ final class MajorityProgress {
         windows.stream()
             .flatMap(it -> it.faults().stream().map(RecordedFault::id))
             .collect(Collectors.toSet());
-    OptionalLong slowest = OutageMeter.of(history).slowestFailoverMillis(faults);
+    OptionalLong slowest = timer.apply(faults);
     slowest.ifPresent(millis -> details.put("millis", millis));
     details.put("judged", (long) silences.servedWindows());
     details.put("faults", (long) lengths.size());

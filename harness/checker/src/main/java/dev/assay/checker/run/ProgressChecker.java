@@ -9,6 +9,8 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Checks the {@code progress} guarantee: a live, connected majority keeps serving, whatever happens
@@ -19,6 +21,23 @@ import java.util.Map;
 public final class ProgressChecker implements Checker {
   static final String NAME = "progress";
   static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** Measures the slowest failover after the faults with these ids, if it can. */
+  @FunctionalInterface
+  public interface FailoverTimer {
+    OptionalLong slowestMillis(List<Entry> history, Set<Long> faults);
+  }
+
+  private final FailoverTimer timer;
+
+  public ProgressChecker(FailoverTimer timer) {
+    this.timer = timer;
+  }
+
+  /** Reports no times. */
+  public ProgressChecker() {
+    this((_, _) -> OptionalLong.empty());
+  }
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
@@ -49,7 +68,7 @@ public final class ProgressChecker implements Checker {
                 .formatted(String.join(" or ", coverage.untested())));
   }
 
-  private static Guarantee checkFailover(List<Entry> history) {
+  private Guarantee checkFailover(List<Entry> history) {
     List<RecordedFault> faults = RecordedFault.faults(history);
     long failover = Events.run(history).get(Events.FAILOVER) instanceof Long millis ? millis : -1;
     if (CoreProgress.isAskedFor(history, faults)) {
@@ -57,7 +76,8 @@ public final class ProgressChecker implements Checker {
       if (failover <= 0 || core.verdict() == Verdict.INVALID) {
         return core;
       }
-      Guarantee others = MajorityProgress.check(history, faults, failover);
+      Guarantee others =
+          MajorityProgress.check(history, faults, failover, it -> timer.slowestMillis(history, it));
       return others.verdict() == Verdict.VALID ? core : others;
     }
     if (failover == 0) {
@@ -73,7 +93,7 @@ public final class ProgressChecker implements Checker {
             NAME,
             "the history records no time limit for a majority to serve after a fault.",
             Map.of())
-        : MajorityProgress.check(history, faults, failover);
+        : MajorityProgress.check(history, faults, failover, it -> timer.slowestMillis(history, it));
   }
 
   /** The first stall that no gap excuses, or else the first. */

@@ -168,7 +168,7 @@ public final class RecordedFault {
   }
 
   /** Such as {@code pause of n1}. A reply can arrive long after the fault that delayed it. */
-  String text() {
+  public String text() {
     String targets = sides().orElse(String.join(", ", targets()));
     return Words.fault(kind, Events.fields(asked))
         + (targets.isEmpty() ? "" : " of " + targets)
@@ -267,7 +267,7 @@ public final class RecordedFault {
   }
 
   /** The earliest time of injection, after any wait for the fault's turn or trigger. */
-  long begunNanos() {
+  public long begunNanos() {
     long waited =
         begun != null && Events.fields(begun).get(Events.WAITED) instanceof Long millis
             ? millis

@@ -91,11 +91,7 @@ public final class OutageMeter {
 
   /** The kind of time that passes on this cluster. */
   public static String clock(String cluster) {
-    return switch (cluster) {
-      case "virtual" -> "virtual";
-      case "sim" -> "simulated";
-      default -> "real";
-    };
+    return Map.of("virtual", "virtual", "sim", "simulated").getOrDefault(cluster, "real");
   }
 
   public List<Outage> outages() {
@@ -103,10 +99,11 @@ public final class OutageMeter {
   }
 
   /** The longest wait for a write after one of these faults, while a majority was in service. */
-  public OptionalLong slowestFailoverMillis(Set<Long> faults) {
-    return outages.stream()
+  public static OptionalLong slowestFailoverMillis(List<Entry> history, Set<Long> faults) {
+    OutageMeter meter = of(history);
+    return meter.outages.stream()
         .filter(it -> it.until() == Outage.Until.WRITE)
-        .filter(it -> faults.contains(it.fault()) && withMajority.contains(it.fault()))
+        .filter(it -> faults.contains(it.fault()) && meter.withMajority.contains(it.fault()))
         .mapToLong(Outage::millis)
         .max();
   }
@@ -159,6 +156,11 @@ public final class OutageMeter {
       return;
     }
     holders.succeeded(new OperationRecord(invocation, entry));
+    // A node that is cut off may answer by itself, which says nothing about the majority.
+    String node = run.pinned() ? entry.node() : entry.answeredBy();
+    if (node != null && isRemoved(node)) {
+      return;
+    }
     if (run.writes(invocation)) {
       succeeded(Outage.Until.WRITE, invocation.time(), entry.time());
     } else if (readsCount) {

@@ -148,7 +148,6 @@ class StretchStepsTest {
             CircumstanceFinder.around(
                 new Suspects("durable", List.of(write, evidence()), -1, history), history))
         .containsExactly(
-            new Circumstance.Lead("It followed a crash: a kill."),
             new Circumstance.Stretch(1, List.of()),
             new Circumstance.Step(
                 1,

@@ -104,8 +104,8 @@ final class OutageMeterTest {
 
   @Test
   void overlappingFaultsAreCountedApart() {
-    fault(1, "delay", "'nodes':['n3']", 500, 600, 9_500);
-    fault(2, "kill", "'nodes':['n2']", 1_000, 1_010, 9_000);
+    fault(1, "delay", "'nodes':['n2']", 500, 600, 9_500);
+    fault(2, "kill", "'nodes':['n3']", 1_000, 1_010, 9_000);
     write(1_020, 1_030);
     assertThat(rows())
         .startsWith("kill of a follower, among other faults, until a write: 30 ms (once)");

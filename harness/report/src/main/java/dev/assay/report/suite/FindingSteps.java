@@ -7,6 +7,7 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.ReadHistory;
+import dev.assay.checker.judge.LikeliestCause;
 import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.run.CircumstanceFinder;
 import dev.assay.checker.run.Suspects;
@@ -82,6 +83,7 @@ public record FindingSteps(String lead, List<String> sentences, List<String> not
           new Suspects(
               violation.path("name").asString(""), evidence, brokenLine(violation), history);
       List<Remark> remarks = new ArrayList<>(CircumstanceFinder.around(suspects, history));
+      new LikeliestCause(suspects, history).find().ifPresent(remarks::add);
       knownIssue(violation).ifPresent(remarks::add);
       return of(remarks, evidence);
     } catch (IOException | JacksonException | HistoryException _) {
