@@ -1,17 +1,18 @@
-<?xml version="1.0" encoding="UTF-8"?><testsuite name="assay.reference.set with faults" tests="6" failures="1" errors="0" skipped="0" time="14.874" timestamp="2027-01-10T02:56:28.356510445Z"><properties><property name="seed" value="7"/><property name="faults" value="kill-leader,partition-leader,pause-leader"/><property name="repeat" value="./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7"/><property name="version.assay" value="1.2.0"/><property name="version.assay-commit" value="f08ebc964c6a"/><property name="version.java" value="25.0.3"/><property name="version.os" value="Linux 7.3.0-fc-v892"/><property name="version.reference" value="1.2.0"/></properties><testcase classname="assay.reference.set with faults" name="durable" time="14.874"><failure type="lost" message="Element 26, which was acknowledged, is missing from the read by client 3 on n1, from 4.2172 s to 4.3370 s (and 369 more like it).">Client 0 on n1 added element 26 at 3.6722 s; the add was acknowledged at 3.6917 s.
-However, the read by client 3 on n1, from 4.2172 s to 4.3370 s, did not show the element.
-At the end, the read by client 5 on n1, from 14.7851 s to 14.8438 s, did not show the element either, so the element is lost.
-Meanwhile: kill-leader of n2, from 3.6526 s to 6.4107 s.
-Meanwhile: n3 replaces n2 as leader, seen at 4.2164 s.
-Meanwhile: partition-leader of n3, from 4.5193 s to 6.9706 s.
-Meanwhile: n1 replaces n3 as leader, seen at 6.6549 s.
-Meanwhile: pause-leader of n1, from 6.6707 s to 8.3562 s.
-Meanwhile: n2 replaces n1 as leader, seen at 7.8940 s.
-Meanwhile: kill-leader of n3, from 11.0230 s to 14.4558 s.
+<?xml version="1.0" encoding="UTF-8"?><testsuite name="assay.reference.set with faults" tests="6" failures="1" errors="0" skipped="0" time="17.220" timestamp="2027-01-10T08:26:20.737411863Z"><properties><property name="seed" value="7"/><property name="faults" value="kill-leader,partition-leader,pause-leader"/><property name="repeat" value="./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7"/><property name="version.assay" value="1.2.0"/><property name="version.assay-commit" value="4dbc26a9a589"/><property name="version.java" value="25.0.3"/><property name="version.os" value="Linux 7.3.0-fc-v892"/><property name="version.reference" value="1.2.0"/></properties><testcase classname="assay.reference.set with faults" name="durable" time="17.220"><failure type="lost" message="Element 24, which was acknowledged, is missing from the read by client 0 on n1, from 15.6448 s to 15.7310 s (and 344 more like it).">It followed the kill-leader of n3, from 5.1185 s to 8.3682 s (the likeliest of 5 faults).
+Client 0 on n1 added element 24 at 5.1705 s; the add was acknowledged at 5.1854 s.
+However, the read by client 0 on n1, from 15.6448 s to 15.7310 s, did not show the element.
+At the end, the read by client 2 on n1, from 17.0580 s to 17.1407 s, did not show the element either, so the element is lost.
+Meanwhile: kill-leader of n3, from 5.1185 s to 8.3682 s.
+Meanwhile: n2 replaces n3 as leader, seen at 5.3957 s.
+Meanwhile: partition-leader of n2 from n1 and n3, from 5.7936 s to 9.0728 s.
+Meanwhile: partition-leader of n3 from n1 and n2, from 9.7391 s to 13.0787 s.
+Meanwhile: n2 replaces n3 as leader, seen at 12.7147 s.
+Meanwhile: kill-leader of n2, from 12.7347 s to 16.6505 s.
+Meanwhile: n1 replaces n2 as leader, seen at 13.4277 s.
 repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7</failure><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
-seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="invariants" time="14.874"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
-seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="survives" time="14.874"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
-seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="recovers" time="14.874"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
-seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="progress" time="14.874"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
-seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="exercised" time="14.874"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="invariants" time="17.220"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="survives" time="17.220"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="recovers" time="17.220"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="progress" time="17.220"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="exercised" time="17.220"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
 seed: 7</system-out></testcase></testsuite>

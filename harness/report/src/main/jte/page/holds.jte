@@ -5,8 +5,8 @@
 !{HoldView view = figure.view();}
 <div class="holders">
   <p>
-    ${view.violation().caption()}
-    <a href="#t=${view.violation().time().from() / 1000}">The logs at that time</a>
+    !{long micros = view.violation().time().from() / 1000;}
+    ${view.violation().caption()} <a href="#t=${micros}">The logs at that time</a>
   </p>
   <figure class="diagram holds">
     @template.drawing.holds(new HoldDiagram(view))

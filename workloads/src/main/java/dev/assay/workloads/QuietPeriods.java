@@ -33,8 +33,15 @@ record QuietPeriods(
   private static final int QUIET_LEASES = 3;
   private static final int BUSY_LEASES = 12;
 
-  /** {@code untilNanos} is unlimited while clients still use the lock. */
-  record Period(int lock, int opener, long untilNanos) {}
+  /**
+   * {@code untilNanos} is unlimited while clients still use the lock. If they still do at {@code
+   * freeByNanos}, the period is given up, so that one stuck client does not idle the others.
+   */
+  record Period(int lock, int opener, long untilNanos, long freeByNanos) {
+    long nextChangeNanos() {
+      return untilNanos == Long.MAX_VALUE ? freeByNanos : untilNanos;
+    }
+  }
 
   static Generator of(Generator inner, LeaseGenerator.Setting setting) {
     return new QuietPeriods(inner, setting, FaultPhase.NEW, Set.of(), 0, null);
@@ -43,9 +50,14 @@ record QuietPeriods(
   @Override
   public Next next(Context context) {
     long now = context.nowNanos();
+    if (period != null && period.untilNanos == Long.MAX_VALUE && now >= period.freeByNanos) {
+      long due = now + leases(BUSY_LEASES);
+      return new QuietPeriods(inner, setting, phase, idle, due, null).next(context);
+    }
     List<Integer> free =
         context.free().stream().filter(it -> !rests(it % context.slots(), now)).toList();
-    long ends = period == null || period.untilNanos <= now ? Long.MAX_VALUE : period.untilNanos;
+    long ends =
+        period == null || period.untilNanos <= now ? Long.MAX_VALUE : period.nextChangeNanos();
     return switch (inner.next(new Context(now, free, context.slots(), context.nodes()))) {
       case Next.Exhausted exhausted -> exhausted;
       case Next.Emit emit -> emit.then(around(emit.after()));
@@ -109,7 +121,8 @@ record QuietPeriods(
             .filter(it -> setting.lockOf(it) == lock)
             .allMatch(resting::contains);
     int opener = released || period == null ? slot : period.opener;
-    return new Period(lock, opener, free ? now + leases(QUIET_LEASES) : Long.MAX_VALUE);
+    long freeBy = period == null ? now + leases(BUSY_LEASES) : period.freeByNanos;
+    return new Period(lock, opener, free ? now + leases(QUIET_LEASES) : Long.MAX_VALUE, freeBy);
   }
 
   private long leases(int count) {

@@ -57,6 +57,13 @@ final class ApplicationsIT {
     return run.out() + run.err();
   }
 
+  @Test
+  void aClassThatDoesNotExistIsWrongUsage() throws Exception {
+    Path file = folder.resolve("assay.yaml");
+    Files.writeString(file, Files.readString(file).replace("RedisLocks", "Absent"));
+    assertThat(assay(64, "run assay.yaml")).contains("cannot load dev.assay.cli.Absent");
+  }
+
   private Set<String> situations() throws IOException {
     Path history = folder.resolve("results/latest/history.jsonl");
     return SituationRecogniser.count(History.read(history).entries()).keySet();

@@ -57,7 +57,10 @@ public final class LikeliestCause {
             .filter(it -> !it.isNothing() && suspects.includes(it))
             .toList();
     String other =
-        RecordedFault.all(history).isEmpty() ? "" : " that hit the clients or their nodes";
+        RecordedFault.all(history).stream()
+                .anyMatch(it -> !it.isNothing() && it.begunNanos() <= suspects.shownNanos())
+            ? " of a node or of these clients"
+            : "";
     String sentence =
         likeliest(faults).map(it -> after(it, faults)).orElse("No fault" + other + " preceded it.");
     return Optional.of(new Circumstance.Lead(sentence + staleRelease()));
@@ -79,13 +82,15 @@ public final class LikeliestCause {
 
   /**
    * For rivals, that is the longest fault since the first grant, because it must cost a lease.
-   * Otherwise it is the nearest to the proof, without its final reads, which may come much later.
+   * Otherwise it is the nearest to the proof. Data that is still missing at the end was probably
+   * lost long before it was read, so only the proof's first operation counts then.
    */
   private Optional<RecordedFault> likeliest(List<RecordedFault> faults) {
     long healed =
         Events.of(history, Events.HEALED).mapToLong(Entry::time).min().orElse(Long.MAX_VALUE);
     long[] all = evidence.stream().mapToLong(Entry::time).sorted().toArray();
-    long[] times = all[0] < healed ? LongStream.of(all).filter(it -> it < healed).toArray() : all;
+    boolean lasting = !suspects.areOfRivals() && all[0] < healed && all[all.length - 1] > healed;
+    long[] times = lasting ? LongStream.of(all).limit(2).filter(it -> it < healed).toArray() : all;
     ToLongFunction<RecordedFault> distance =
         fault ->
             LongStream.of(times)
@@ -126,11 +131,12 @@ public final class LikeliestCause {
     LeaseClaims lease = LeaseClaims.in(history);
     boolean outlasted =
         suspects.areOfRivals() && lease.isClaimed() && length(first) > lease.nanos();
-    return "It followed the %s, from %s to %s%s."
+    return "It followed the %s, from %s to %s%s%s."
         .formatted(
             first.text(),
             Entry.moment(first.begunNanos()),
             Entry.moment(end(first)),
-            outlasted ? ", which outlasted the lease of " + lease.nanos() / MILLI + " ms" : "");
+            outlasted ? ", which outlasted the lease of " + lease.nanos() / MILLI + " ms" : "",
+            faults.size() > 1 ? " (the likeliest of " + faults.size() + " faults)" : "");
   }
 }

@@ -5,6 +5,7 @@ import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.run.StartDate;
@@ -305,6 +306,8 @@ public record TestSetup(
       unserved.putAll(Workloads.unsupported(workloads.own(), system.clients().operations()));
       unserved.putAll(Workloads.unsupported(Workloads.declared(), system.clients().operations()));
       unserved.putAll(Workloads.specialExcept(system.clients().specialWorkloads()));
+    } catch (IllegalArgumentException wrong) {
+      throw new UsageException(ErrorText.message(wrong));
     } catch (UncheckedIOException e) {
       // A client program that cannot start is not a bug in Assay.
       IOException cause = Objects.requireNonNull(e.getCause());

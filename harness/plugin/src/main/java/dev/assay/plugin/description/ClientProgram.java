@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.plugin.ProgramClient;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * the hooks that change the members.
  */
 record ClientProgram(Description description, Map<String, String> settings) implements Membership {
+  /** The exit code for wrong arguments, such as a class that does not exist. */
+  private static final int USAGE = 64;
+
   /** Stands for the greeting if there is no program, as in a group that clients do not use. */
   private static final Greeting NO_PROGRAM =
       new Greeting(Set.of(), false, "", "", 0, "", true, 0, 0, Set.of());
@@ -56,6 +60,7 @@ record ClientProgram(Description description, Map<String, String> settings) impl
     try {
       Hook.Result end =
           trial.run(values(description.placeholders.withoutCluster(settings)), trial.timeout());
+      Arguments.refuse(end.status() == USAGE, "the client program " + end.outcome());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
             "run without a server, the client program wrote no greeting (operation list) and "

@@ -33,6 +33,6 @@ public final class OutageLines {
               .collect(Collectors.joining("; "));
       lines.add(("    %-" + width + "s  %s").formatted(TerminalText.line(situation), figures));
     });
-    return lines;
+    return List.copyOf(lines);
   }
 }

@@ -22,7 +22,7 @@ final class OutageGrowthTest {
 
   /** Two followers draw their timeouts as Raft does, and one election in ten needs another. */
   private static OutageRow elections(int count, int timeout, RandomGenerator random) {
-    LongSupplier round = () -> timeout + Math.min(random.nextInt(timeout), random.nextInt(timeout));
+    LongSupplier round = () -> timeout + random.ints(2, 0, timeout).min().orElseThrow();
     return row(
         Stream.generate(() -> round.getAsLong() + (random.nextInt(10) == 0 ? round.getAsLong() : 0))
             .limit(count)
