@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.compatibility.AssayCall;
+import dev.assay.report.results.DeadLinks;
 import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.Scorecard;
 import dev.assay.report.suite.SearchSummary;
@@ -59,6 +60,7 @@ final class SampleTest {
       ExplorePage.write(summary, search.resolveSibling("explore.html"));
     }
 
+    DeadLinks.update(folder, _ -> false);
     assertThat(files(SAMPLE, ".html"))
         .extracting(page -> page.getFileName().toString())
         .contains("index.html", "suite.html", "explore.html", "report.html");

@@ -70,7 +70,10 @@ class SimulationTest {
   void aFullTreeAndFewBytesForResponsesBreakNoGuarantee(String broadcast) {
     Map<String, String> tight =
         Map.of("treeBytes", "30000", "replyBytes", "4096", "broadcast", broadcast);
-    Simulation.Result result = Simulation.run(RandomSimulation.draw(3, "set", "", tight));
+    RunSpec drawn = RandomSimulation.draw(3, "set", "", tight);
+    // A tree that stays full refuses every addition, and that is no progress of a core.
+    List<String> faults = drawn.faults().stream().filter(it -> !it.equals("core")).toList();
+    Simulation.Result result = Simulation.run(drawn.withFaults(faults));
     assertThat(result.judgement().verdict())
         .as(result.judgement().reason())
         .isEqualTo(Verdict.VALID);

@@ -93,6 +93,8 @@ class EmulatedCallsIT {
   private void checkCoverage() {
     Set<String> untested = new TreeSet<>(Kernel.emulatedCalls());
     untested.removeIf(call -> used.contains(call) && failed.contains(call));
+    // Only the guests of an image get these, and no real kernel answers alike.
+    untested.removeIf(call -> call.matches("get(e|res)?[ug]id|set(re|res)?[ug]id|setgroups"));
     assertThat(untested).as("system calls that need a case with fails()").isEmpty();
   }
 }
