@@ -71,8 +71,8 @@ class SimulationTest {
     Map<String, String> tight =
         Map.of("treeBytes", "30000", "replyBytes", "4096", "broadcast", broadcast);
     RunSpec drawn = RandomSimulation.draw(3, "set", "", tight);
-    // A tree that stays full refuses every addition, and that is no progress of a core.
-    List<String> faults = drawn.faults().stream().filter(it -> !it.equals("core")).toList();
+    // The limit of the tree applies only once all nodes are upgraded.
+    List<String> faults = drawn.faults().stream().filter(it -> !it.equals("upgrade")).toList();
     Simulation.Result result = Simulation.run(drawn.withFaults(faults));
     assertThat(result.judgement().verdict())
         .as(result.judgement().reason())
