@@ -67,6 +67,10 @@ public final class OutageMeter {
     String situation = "";
     boolean amongOthers;
     boolean keepsMajority = true;
+
+    /** Whether Assay itself has stalled, and so has sent no probes for a while. */
+    boolean late;
+
     boolean countsFromHealing;
     long healingNanos = Long.MAX_VALUE;
 
@@ -172,6 +176,8 @@ public final class OutageMeter {
     if (event.f().equals(PROBE) && fields.get(SENT) instanceof Long sent) {
       boolean reads = Outage.Until.READ.word().equals(fields.get(OPERATION));
       succeeded(reads ? Outage.Until.READ : Outage.Until.WRITE, sent, event.time());
+    } else if (event.f().equals(Events.LATE)) {
+      watched.values().forEach(it -> it.late = true);
     } else if (event.f().equals(Events.PHASE) && "final".equals(event.value())) {
       lastAttemptNanos = probed ? event.time() : lastAttemptNanos;
       giveUp();
@@ -318,7 +324,7 @@ public final class OutageMeter {
           || ((probed || what == Outage.Until.WRITE) && lastAttemptNanos > gap.silentSince())) {
         boolean whole = endsByItself ? gap.isOver() : gap.endedBy(fault.healingNanos);
         long millis = gap.millis(lastAttemptNanos);
-        outages.add(new Outage(situation, what, millis, clock, id, probed, !whole));
+        outages.add(new Outage(situation, what, millis, clock, id, probed && !fault.late, !whole));
       }
     });
     if (fault.keepsMajority) {

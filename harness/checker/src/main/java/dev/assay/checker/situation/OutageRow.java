@@ -123,7 +123,7 @@ public record OutageRow(
       all.add("at most, without probes");
     }
     if (cutShort > 0) {
-      all.add(cutShort + " cut short by the fault's end");
+      all.add(cutShort + " cut short, and so too low");
     }
     return String.join("; ", all);
   }

@@ -103,6 +103,18 @@ final class OutageMeterTest {
   }
 
   @Test
+  void aTimeDuringWhichAssayStalledYieldsToTheOthers() {
+    fault(1, "kill", "'nodes':['n1']", 1_000, 1_010, 9_000);
+    lines.add("@4000 nemesis - event late - {'millis':2900}");
+    probe("read", 4_010, 4_020);
+    probe("write", 4_010, 4_020);
+    assertThat(rows().getFirst()).endsWith("3,020 ms (once; at most, without probes)");
+    fault(2, "kill", "'nodes':['n1']", 11_000, 11_010, 19_000);
+    probe("write", 11_500, 11_600);
+    assertThat(rows().getFirst()).endsWith("600 ms (once)");
+  }
+
+  @Test
   void overlappingFaultsAreCountedApart() {
     fault(1, "delay", "'nodes':['n2']", 500, 600, 9_500);
     fault(2, "kill", "'nodes':['n3']", 1_000, 1_010, 9_000);
