@@ -139,6 +139,7 @@ record SystemScore(List<SuiteRun> runs, Function<Path, String> link) {
             result(run).outages().stream()
                 .filter(it -> it.title().equals(row.title()) && it.probed() == row.probed())
                 .mapToLong(OutageRow::worstMillis)
+                .filter(row.millis()::contains)
                 .max()
                 .orElse(-1);
     return new Scorecard.Measured(

@@ -36,7 +36,8 @@ public record SuitePage(SuiteTable table, Path file) {
     Map<String, List<Case>> causes = new LinkedHashMap<>();
     for (Case row : table.rows().stream().filter(SuitePage::failed).toList()) {
       Guarantee first = row.run().violations().getFirst();
-      String cause = PlainWords.ofCause(first.name(), first.anomaly());
+      String where = table.scorecard().columns().size() > 1 ? " on " + row.run().system() : "";
+      String cause = PlainWords.ofCause(first.name(), first.anomaly()) + where;
       causes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(row);
     }
     return causes;
