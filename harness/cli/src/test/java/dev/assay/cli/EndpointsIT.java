@@ -21,6 +21,7 @@ class EndpointsIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void checksAnExternallyStartedServerRepeatedly() throws IOException, InterruptedException {
     int port = AssayProcess.freePort();
     Process server = AssayProcess.server(folder, port, reference(port));

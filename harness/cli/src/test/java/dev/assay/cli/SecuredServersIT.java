@@ -62,6 +62,7 @@ final class SecuredServersIT {
   }
 
   @Test
+  @Tag("slow")
   void etcdWithMutualTlsAndALoginReplaysExactly() throws Exception {
     runsAndReplays("etcd", 1);
     assertThat(folder.resolve("results/latest/nodes/n1/server.log"))
