@@ -14,7 +14,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate chain with its key. A client always presents it, whoever has signed it. */
+/** A certificate chain with its key. A client presents it regardless of its issuer. */
 public final class Identity extends X509ExtendedKeyManager {
   private static final String ALIAS = "own";
 
