@@ -3,6 +3,7 @@ package dev.assay.tools.mutants;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The command with which a mutant is tested. */
@@ -27,12 +28,13 @@ public enum MeasurementMode {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The seeds are 1 to this number. */
-  int seeds(Mutant mutant) {
-    if (this != RUN) {
-      return 1;
-    }
-    return mutant.unmodified() ? 20 : 3;
+  /** Searches take the given seeds, and runs those from 1 on. */
+  List<Integer> seeds(Mutant mutant, List<Integer> ofSearches) {
+    return switch (this) {
+      case NONE -> List.of(1);
+      case RUN -> IntStream.rangeClosed(1, mutant.unmodified() ? 20 : 3).boxed().toList();
+      case EXPLORE -> ofSearches;
+    };
   }
 
   List<String> arguments(Mutant mutant) {

@@ -15,12 +15,17 @@ import java.util.Optional;
  * {@code jobs} is the parallelism that is recorded with each row.
  */
 public record MutantBenchmark(
-    MeasuredAssay assay, Path results, Path out, int jobs, boolean again) {
+    MeasuredAssay assay,
+    Path results,
+    Path out,
+    List<Integer> searchSeeds,
+    int jobs,
+    boolean again) {
 
   /** Builds all servers first, so that no build competes with a measurement. */
   public void measure(List<Mutant> mutants, List<MeasurementMode> modes, MutantBuilder builder)
       throws IOException, InterruptedException {
-    MutantResults known = new MutantResults(results);
+    MutantResults known = new MutantResults(results, searchSeeds);
     Map<Mutant, Path> descriptions = new HashMap<>();
     List<Rows> all = new ArrayList<>();
     for (MeasurementMode mode : modes) {
@@ -41,15 +46,18 @@ public record MutantBenchmark(
   /** The result is empty after an interruption; {@code stored} if the file already had it. */
   private record Row(Optional<MutantRow.Result> result, boolean stored) {}
 
-  /** The seeds of one mutant in one mode. A third seed runs only if the first two disagree. */
+  /** The seeds of one mutant in one mode. A third run comes only if two disagree. */
   private final class Rows extends Attempts<Row> {
     private final Mutant mutant;
     private final MeasurementMode mode;
+    private final List<Integer> seeds;
     private final Path description;
     private final MutantBuilder builder;
 
     Rows(Mutant mutant, MeasurementMode mode, Path description, MutantBuilder builder) {
-      super(mode.seeds(mutant), mutant.unmodified() ? mode.seeds(mutant) : 2);
+      List<Integer> seeds = mode.seeds(mutant, searchSeeds);
+      super(seeds.size(), mutant.unmodified() || mode != MeasurementMode.RUN ? seeds.size() : 2);
+      this.seeds = seeds;
       this.mutant = mutant;
       this.mode = mode;
       this.description = description;
@@ -57,14 +65,14 @@ public record MutantBenchmark(
     }
 
     private MutantRow.Key key(int index) {
-      return MutantRow.Key.of(assay.label(), mutant, mode, index + 1);
+      return MutantRow.Key.of(assay.label(), mutant, mode, seeds.get(index));
     }
 
     @Override
     protected Row attempt(int index) throws IOException, InterruptedException {
       MutantRow.Key key = key(index);
       // Another command may have measured the row meanwhile.
-      var old = new MutantResults(results).get(key.label(), mutant, mode, key.seed());
+      var old = new MutantResults(results, searchSeeds).get(key.label(), mutant, mode, key.seed());
       if (!again && old.isPresent() && !old.get().error()) {
         return new Row(old, true);
       }
@@ -76,7 +84,7 @@ public record MutantBenchmark(
     @Override
     protected boolean decides(List<Row> rows) {
       var measured = rows.stream().flatMap(row -> row.result().stream()).toList();
-      return new MutantResults.Score(mutant, mode, measured).decided();
+      return new MutantResults.Score(mutant, mode, seeds.size(), measured).decided();
     }
 
     @Override
@@ -99,7 +107,7 @@ public record MutantBenchmark(
 
     /** A third seed from an earlier measurement would be mixed with the new ones. */
     void removeUnneeded() {
-      for (int index = results().size(); index < mode.seeds(mutant); index++) {
+      for (int index = results().size(); index < seeds.size(); index++) {
         MutantRow.Key key = key(index);
         MutantResults.update(results, rows -> rows.remove(key));
       }

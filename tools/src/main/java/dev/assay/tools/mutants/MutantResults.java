@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The content of a results file, and the rules by which a mutant counts as found. */
 public final class MutantResults {
   private final Map<MutantRow.Key, MutantRow> rows = new TreeMap<>(MutantRow.Key.ORDER);
 
-  /** The results of one mutant in one mode, under one label. */
-  record Score(Mutant mutant, MeasurementMode mode, List<MutantRow.Result> results) {
+  private final List<Integer> searchSeeds;
+
+  /** The results of one mutant in one mode, under one label, of the planned number of seeds. */
+  record Score(Mutant mutant, MeasurementMode mode, int planned, List<MutantRow.Result> results) {
     long hits() {
       return results.stream().filter(each -> each.finds(mutant)).count();
     }
@@ -28,19 +28,20 @@ public final class MutantResults {
     }
 
     boolean found() {
-      return hits() > mode.seeds(mutant) / 2;
+      return hits() > planned / 2;
     }
 
-    /** Whether no further seed is needed. For a mutant, a majority of the seeds decides. */
+    /** Whether no further seed is needed. For a mutant's runs, a majority of the seeds decides. */
     boolean decided() {
-      return mutant.unmodified()
-          ? measured() == mode.seeds(mutant)
-          : found() || measured() - hits() > mode.seeds(mutant) / 2;
+      return mutant.unmodified() || mode == MeasurementMode.EXPLORE
+          ? measured() == planned
+          : found() || measured() - hits() > planned / 2;
     }
   }
 
-  /** Reads the file. A missing file has no rows. */
-  public MutantResults(Path file) {
+  /** Reads the file, and scores the searches of these seeds. A missing file has no rows. */
+  public MutantResults(Path file, List<Integer> searchSeeds) {
+    this.searchSeeds = List.copyOf(searchSeeds);
     try {
       for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
         if (!line.isEmpty() && !line.startsWith("label\tlibrary\tmutant\t")) {
@@ -58,7 +59,7 @@ public final class MutantResults {
     SharedFile.rewrite(
         file,
         () -> {
-          Map<MutantRow.Key, MutantRow> rows = new MutantResults(file).rows;
+          Map<MutantRow.Key, MutantRow> rows = new MutantResults(file, List.of()).rows;
           change.accept(rows);
           StringBuilder text = new StringBuilder(MutantRow.HEADER + "\n");
           rows.values().forEach(row -> text.append(row.line()).append('\n'));
@@ -78,9 +79,9 @@ public final class MutantResults {
   }
 
   Score score(String label, Mutant mutant, MeasurementMode mode) {
-    Stream<Integer> seeds = IntStream.rangeClosed(1, mode.seeds(mutant)).boxed();
-    return new Score(
-        mutant, mode, seeds.flatMap(seed -> get(label, mutant, mode, seed).stream()).toList());
+    List<Integer> seeds = mode.seeds(mutant, searchSeeds);
+    var found = seeds.stream().flatMap(seed -> get(label, mutant, mode, seed).stream()).toList();
+    return new Score(mutant, mode, seeds.size(), found);
   }
 
   /** The answer is the same for all labels, so that their totals are comparable. */

@@ -66,7 +66,10 @@ public final class MutantTable {
     if (!score.decided()) {
       text += " so far";
     } else if (!score.mutant().unmodified() && score.mode() == MeasurementMode.EXPLORE) {
-      text = score.found() ? score.results().getFirst().seconds() + " s" : "miss";
+      text =
+          score.results().stream()
+              .map(each -> each.finds(score.mutant()) ? each.seconds() + " s" : "miss")
+              .collect(Collectors.joining(", "));
     } else if (!score.mutant().unmodified() && !score.found()) {
       text = "miss, " + text;
     }
@@ -86,11 +89,17 @@ public final class MutantTable {
     return result.checks().stream().map(check -> result.finds(mutant) ? check : prefix + check);
   }
 
+  /** Each search counts by itself, whereas the runs of a mutant count once. */
   private static String total(List<Score> scores) {
-    long decided = scores.stream().filter(Score::decided).count();
-    long open = scores.size() - decided;
-    String found = scores.stream().filter(Score::found).count() + " of " + decided;
-    return decided == 0
+    List<Score> decided = scores.stream().filter(Score::decided).toList();
+    long open = scores.size() - decided.size();
+    String found =
+        scores.getFirst().mode() == MeasurementMode.EXPLORE
+            ? decided.stream().mapToLong(Score::hits).sum()
+                + " of "
+                + decided.stream().mapToLong(Score::measured).sum()
+            : decided.stream().filter(Score::found).count() + " of " + decided.size();
+    return decided.isEmpty()
         ? NOT_MEASURED
         : found + (open == 0 ? "" : ", " + open + " " + NOT_MEASURED);
   }

@@ -120,9 +120,18 @@ public final class MutantsCommand extends Subcommand {
         launchers.size() != labels.size() || Set.copyOf(labels).size() != labels.size(),
         "to compare builds, give each --assay a --label of its own");
     UsageException.refuse(
-        !seeds.isEmpty() && !countsTriggers(), "--seeds needs --modes triggers, replays or curves");
+        !seeds.isEmpty() && !countsTriggers() && !modes.contains(MeasurementMode.EXPLORE.word()),
+        "--seeds needs --modes explore, triggers, replays or curves");
     UsageException.refuse(
         modes.contains(CURVES) && modes.size() > 1, "the mode curves takes hours: give it alone");
+  }
+
+  private List<Integer> searchSeeds() {
+    return seeds.isEmpty() ? List.of(1) : seeds.stream().distinct().toList();
+  }
+
+  private MutantResults stored() {
+    return new MutantResults(results, searchSeeds());
   }
 
   private boolean countsTriggers() {
@@ -149,10 +158,10 @@ public final class MutantsCommand extends Subcommand {
             .toList();
     UsageException.refuse(
         servers.isEmpty(), "no selected library has a canary: pass other --modes");
-    List<Integer> each = seeds.isEmpty() ? List.of(1) : seeds.stream().distinct().toList();
+
     boolean curves = modes.contains(CURVES);
     Path file = results.resolveSibling(curves ? "curves.jsonl" : "triggers.jsonl");
-    var benchmark = new TriggerBenchmark(builds, servers, each, file, out, curves);
+    var benchmark = new TriggerBenchmark(builds, servers, searchSeeds(), file, out, curves);
     if (!list) {
       benchmark.measure(builder, again, modes.contains(REPLAYS));
     }
@@ -168,11 +177,12 @@ public final class MutantsCommand extends Subcommand {
       throws IOException, InterruptedException {
     Verdict verdict = Verdict.VALID;
     for (MeasuredAssay each : list ? List.<MeasuredAssay>of() : builds) {
-      new MutantBenchmark(each, results, out, jobs, again).measure(mutants, chosen, builder);
-      Verdict own = new MutantResults(results).verdict(each.label(), mutants, chosen);
+      new MutantBenchmark(each, results, out, searchSeeds(), jobs, again)
+          .measure(mutants, chosen, builder);
+      Verdict own = stored().verdict(each.label(), mutants, chosen);
       verdict = Verdict.merge(List.of(verdict, own));
     }
-    String table = new MutantTable(new MutantResults(results), labels.getLast()).text(mutants);
+    String table = new MutantTable(stored(), labels.getLast()).text(mutants);
     System.out.println((countsTriggers() ? "\n" : "") + table);
     return verdict;
   }

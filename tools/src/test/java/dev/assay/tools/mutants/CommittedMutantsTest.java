@@ -53,6 +53,7 @@ final class CommittedMutantsTest {
 
   @Test
   void theResultsCanBeRead() {
-    assertThat(new MutantResults(LIBRARIES.resolve("results.tsv")).labels()).doesNotContain("");
+    assertThat(new MutantResults(LIBRARIES.resolve("results.tsv"), List.of(1)).labels())
+        .doesNotContain("");
   }
 }

@@ -46,6 +46,7 @@ final class MutantBenchmarkTest {
 
   @TempDir Path home;
   private final List<String> progress = new ArrayList<>();
+  private List<Integer> searchSeeds = List.of(1);
 
   @BeforeEach
   void writeTheLibrary() throws IOException {
@@ -88,7 +89,8 @@ final class MutantBenchmarkTest {
       throws IOException, InterruptedException {
     progress.clear();
     MeasuredAssay assay = MeasuredAssay.at(home.resolve("assay"), "new");
-    new MutantBenchmark(assay, home.resolve("results.tsv"), home.resolve("out"), 3, again)
+    new MutantBenchmark(
+            assay, home.resolve("results.tsv"), home.resolve("out"), searchSeeds, 3, again)
         .measure(mutants, List.of(modes), builder());
     return progress.stream()
         .filter(line -> line.startsWith("new/"))
@@ -98,7 +100,7 @@ final class MutantBenchmarkTest {
   }
 
   private MutantResults results() {
-    return new MutantResults(home.resolve("results.tsv"));
+    return new MutantResults(home.resolve("results.tsv"), searchSeeds);
   }
 
   private String table(List<Mutant> mutants) {
@@ -271,5 +273,15 @@ final class MutantBenchmarkTest {
         "{\"properties\": {\"claims\": {\"properties\": {\"power-loss\": {}}}}}");
     assertThat(measure(all, true, MeasurementMode.NONE)).hasSize(2);
     assertThat(output).content().contains("power-loss: true");
+  }
+
+  @Test
+  void everySeedOfASearchRunsAndCounts() throws IOException, InterruptedException {
+    searchSeeds = List.of(7, 8, 9);
+    List<Mutant> one = library(mutant("a", "[ $seed = 9 ] || check=lost")).subList(0, 1);
+    assertThat(measure(one, false, MeasurementMode.EXPLORE))
+        .containsExactly("a/explore-7", "a/explore-8", "a/explore-9");
+    assertThat(table(one))
+        .contains("| 42 s, 42 s, miss (lost) |", "| tiny, except sync | not measured | 2 of 3 |");
   }
 }
