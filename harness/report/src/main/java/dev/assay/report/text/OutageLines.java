@@ -2,6 +2,7 @@ package dev.assay.report.text;
 
 import dev.assay.checker.situation.OutageRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +12,17 @@ import java.util.stream.Collectors;
 public final class OutageLines {
   private OutageLines() {}
 
-  /** Those among other faults are shown only if there are no others. */
+  /**
+   * Of those among other faults, which are many, it shows the worst of each thing awaited, if that
+   * exceeds all the plain ones.
+   */
   public static List<String> of(List<OutageRow> rows) {
-    List<OutageRow> plain = rows.stream().filter(OutageRow::isPlain).toList();
     Map<String, List<OutageRow>> situations =
-        (plain.isEmpty() ? rows : plain)
-            .stream()
-                .collect(
-                    Collectors.groupingBy(
-                        OutageRow::situation, LinkedHashMap::new, Collectors.toList()));
+        rows.stream()
+            .filter(row -> row.isPlain() || isWorst(row, rows))
+            .collect(
+                Collectors.groupingBy(
+                    OutageRow::situation, LinkedHashMap::new, Collectors.toList()));
     if (situations.isEmpty()) {
       return List.of();
     }
@@ -34,5 +37,13 @@ public final class OutageLines {
       lines.add(("    %-" + width + "s  %s").formatted(TerminalText.line(situation), figures));
     });
     return List.copyOf(lines);
+  }
+
+  private static boolean isWorst(OutageRow row, List<OutageRow> rows) {
+    return rows.stream()
+        .filter(it -> it.until() == row.until())
+        .max(Comparator.comparingLong(OutageRow::worstMillis))
+        .filter(row::equals)
+        .isPresent();
   }
 }
