@@ -119,6 +119,22 @@ final class SituationsIT {
     assertThat(pairs.aims()).hasSize(3).isSubsetOf(SituationRecogniser.count(history).keySet());
   }
 
+  @Tag("slow")
+  @Test
+  void theStepsOfADeadHolderAndAFailoverBringThemAbout() throws Exception {
+    MatrixService.Enough aimed = it -> it.trials().stream().anyMatch(SituationsIT::aimsAtOrphan);
+    Result search = service.explore("--faults client-kill,kill-leader --set job=lock", "", aimed);
+    assertThat(search.trials())
+        .filteredOn(SituationsIT::aimsAtOrphan)
+        .first()
+        .matches(it -> is(it, "VALID"))
+        .matches(it -> it.at("/seen/situations").toString().contains(Situation.ORPHAN));
+  }
+
+  private static boolean aimsAtOrphan(JsonNode trial) {
+    return trial.at("/job/situations").toString().contains(Situation.ORPHAN);
+  }
+
   @ParameterizedTest
   @CsvSource({"lock, none, 0", "election, deposed-holder, 1"})
   void aDefaultRunOfHoldersReachesTheRequiredSituations(String job, String mistake, int exitCode)

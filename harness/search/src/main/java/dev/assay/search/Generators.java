@@ -72,6 +72,9 @@ final class Generators {
     }
     all.put(Purpose.SHRINK, findings);
     add(Purpose.LEASE, it -> new LeaseTrials(it, unproven));
+    if (target.hasOnlyLeases()) {
+      all.putFirst(Purpose.LEASE, all.remove(Purpose.LEASE));
+    }
     if (ofServer) {
       all.put(Purpose.LEARN, learning);
       all.put(Purpose.STATE, states);

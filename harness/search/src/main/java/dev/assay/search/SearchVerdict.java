@@ -24,18 +24,7 @@ record SearchVerdict(Verdict verdict, String reason) {
 
   /** The purposes of trials that alone leave a node's recovery from a crash untested. */
   private static final List<String> OF_THE_PROTOCOL =
-      Stream.of(
-              Purpose.CHAINS,
-              Purpose.WALKS,
-              Purpose.UNIFORM,
-              Purpose.SNAPSHOTS,
-              Purpose.MEMBERS,
-              Purpose.START,
-              Purpose.MIX,
-              Purpose.LEASE,
-              Purpose.COVER)
-          .map(Purpose::word)
-          .toList();
+      Stream.of(Purpose.values()).filter(it -> !it.searchesCrashes()).map(Purpose::word).toList();
 
   /**
    * How the latest command has ended.

@@ -126,9 +126,7 @@ final class Shares {
 
   /** A fault amid leases matters most to those who have described nothing else. */
   private double worthOfLease() {
-    return target.workloads().stream().allMatch(target::locks)
-        ? 4
-        : target.lease().builtIn() ? 0.2 : 1;
+    return target.hasOnlyLeases() ? 4 : target.lease().builtIn() ? 0.2 : 1;
   }
 
   private long unseen(Collection<?> things) {

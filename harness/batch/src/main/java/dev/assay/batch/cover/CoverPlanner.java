@@ -33,6 +33,7 @@ public final class CoverPlanner {
   private final Map<String, Integer> attempts = new HashMap<>();
   private final Set<String> running = new HashSet<>();
   private final Map<WorkloadJob, Integer> runs = new EnumMap<>(WorkloadJob.class);
+  private final Map<Tier, Integer> runsOfTier = new EnumMap<>(Tier.class);
 
   public CoverPlanner(CoverScope scope) {
     this.scope = scope;
@@ -67,6 +68,7 @@ public final class CoverPlanner {
     return CoverRun.of(scope, workload, scope.clients(workload), rows, _ -> true, random);
   }
 
+  /** The further kinds of fault take turns with the variants of the removals, and pairs follow. */
   private Stream<Row> worthTrying() {
     return coverage
         .open()
@@ -76,7 +78,9 @@ public final class CoverPlanner {
         .sorted(
             Comparator.comparing((Row row) -> row.tier() != Tier.REQUIRED)
                 .thenComparingInt(this::attempts)
-                .thenComparing(Row::tier)
+                .thenComparing(row -> row.tier() == Tier.PAIR)
+                .thenComparingInt(row -> runsOfTier.getOrDefault(row.tier(), 0))
+                .thenComparing(row -> row.tier() != Tier.KIND)
                 .thenComparingInt(this::runs));
   }
 
@@ -106,6 +110,10 @@ public final class CoverPlanner {
     running.addAll(aims);
     aims.forEach(it -> attempts.merge(it, 1, Integer::sum));
     runs.merge(WorkloadJob.of(workload), 1, Integer::sum);
+    coverage.rows().stream()
+        .filter(row -> aims.contains(row.situation().id()))
+        .findFirst()
+        .ifPresent(row -> runsOfTier.merge(row.tier(), 1, Integer::sum));
   }
 
   /** Takes any run, also one that was not proposed here. */

@@ -101,6 +101,14 @@ final class Episode {
     return removesNodes() && written;
   }
 
+  /** Whether it has killed a holder whose lease still runs. */
+  boolean leavesOrphan(long now) {
+    return strike.kind() == FaultKind.CLIENT_KILL
+        && now - sinceNanos < run.lease().nanos()
+        && overtakenNanos.isEmpty()
+        && victims().stream().anyMatch(it -> it.part().hold() != null);
+  }
+
   boolean removesNodes() {
     return strike.removes() && !strike.nodes().isEmpty();
   }

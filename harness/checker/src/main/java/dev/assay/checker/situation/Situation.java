@@ -45,6 +45,9 @@ public record Situation(
   /** The fault hit a leader that had installed a snapshot. */
   public static final String SNAPSHOT = "snapshot";
 
+  /** A holder had been killed, and its lease had not yet expired. */
+  public static final String ORPHAN = "orphan";
+
   /** The state of a client when the fault began. */
   public enum Who {
     /** Any state. For a fault of nodes, no client need use them. */
@@ -204,6 +207,7 @@ public record Situation(
       case RETURN -> ", once a former leader leads again";
       case LAG -> ", while a follower lags behind";
       case SUCCESSION -> ", while its predecessor is still out";
+      case ORPHAN -> ", while a dead holder's lease runs";
       case FRESH -> ", before its first write";
       case SNAPSHOT -> ", once a node that has installed a snapshot leads";
       default -> ", " + Habit.of(beneath).map(this::text).orElse("under " + beneath);

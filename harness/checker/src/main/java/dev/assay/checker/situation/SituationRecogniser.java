@@ -195,6 +195,10 @@ public final class SituationRecogniser {
     if (Boolean.TRUE.equals(asked.get(Habit.ONE_CONNECTION))) {
       all.add(Habit.POOL.word());
     }
+    long now = begun.onset.invocation().time();
+    if (!strike.nodes().isEmpty() && episodes().anyMatch(it -> it.leavesOrphan(now))) {
+      all.add(Situation.ORPHAN);
+    }
     if (begun.inRecovery) {
       all.add(Situation.RECOVERY);
     }

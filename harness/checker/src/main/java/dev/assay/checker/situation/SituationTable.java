@@ -2,6 +2,7 @@ package dev.assay.checker.situation;
 
 import static dev.assay.checker.situation.Situation.FRESH;
 import static dev.assay.checker.situation.Situation.LAG;
+import static dev.assay.checker.situation.Situation.ORPHAN;
 import static dev.assay.checker.situation.Situation.RECOVERY;
 import static dev.assay.checker.situation.Situation.RETURN;
 import static dev.assay.checker.situation.Situation.SNAPSHOT;
@@ -114,6 +115,7 @@ public final class SituationTable {
     public String firstKind() {
       return switch (situation.beneath()) {
         case RECOVERY -> KILL.word();
+        case ORPHAN -> CLIENT_KILL.word();
         case RETURN, LAG, SUCCESSION, FRESH, SNAPSHOT -> PARTITION.word();
         default -> Habit.of(situation.beneath()).isPresent() ? "" : situation.beneath();
       };
@@ -137,6 +139,7 @@ public final class SituationTable {
       if (use.holders) {
         use.habits.forEach(habit -> table.ofHabit(use.job, habit));
         table.ofHolders(use.job);
+        table.ofOrphan(use.job);
       } else {
         table.ofData(use);
       }
@@ -254,6 +257,16 @@ public final class SituationTable {
         ofNodes(job, who);
       }
     }
+  }
+
+  /** The lease must expire although the node that kept its time has died. */
+  private void ofOrphan(WorkloadJob job) {
+    Place place = subject.ranked ? Place.LEADER : Place.ANY;
+    var pair = new Situation(job, Who.CLIENT, place, Reach.OWN, KILL.word(), Length.ANY, ORPHAN);
+    // The orphaned lock may be the only one, so the kind must find the leader without a write.
+    (subject.ranked ? ofLeader(KILL.word()).findFirst() : kindFor(pair))
+        .filter(_ -> subject.kinds.contains(CLIENT_KILL.word()))
+        .ifPresent(kind -> rows.put(pair, new Row(pair, Tier.PAIR, kind)));
   }
 
   private void ofClient(WorkloadJob job, Who who) {

@@ -217,6 +217,14 @@ final class SituationRecogniserTest {
         .contains(CUT_HOLDER);
   }
 
+  @ParameterizedTest
+  @CsvSource({"client-kill, 500, true", "client-kill, 1100, false", "client-cut, 500, false"})
+  void aNodeThatDiesWhileADeadHoldersLeaseRunsMakesAPair(String first, long millis, boolean pair) {
+    Story story = Story.ofLocks().ok(1, "acquire", "l").hit(first, 1).after(millis);
+    story.inject("kill", "n1").heal().heal().after(1_000).ok(2, "acquire", "l");
+    assertThat(story.situations().stream().anyMatch(it -> it.endsWith("/orphan"))).isEqualTo(pair);
+  }
+
   @Test
   void aCancellationCountsAtTheNextGrantOfItsLock() {
     Story story =

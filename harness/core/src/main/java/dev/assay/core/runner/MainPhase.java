@@ -356,7 +356,12 @@ final class MainPhase extends Phase {
     }
     StretchProducer first = stretches;
     Steering cues = steering;
+    // On virtual time, a query costs as much processor time as an operation.
+    boolean costly = Machine.current().isVirtual();
     if (first == null || cues == null) {
+      if (costly && (residents != null || awaitsSituations)) {
+        watch.spareFollowers();
+      }
       startRest(0);
       return;
     }
@@ -365,8 +370,7 @@ final class MainPhase extends Phase {
     if (plan.needsEvents()) {
       cues.observe();
     }
-    // On virtual time, a query costs as much processor time as an operation.
-    watch.shareAnswers(Machine.current().isVirtual());
+    watch.shareAnswers(costly);
     cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true), stage::isOpening));
     faults.run(
         first,

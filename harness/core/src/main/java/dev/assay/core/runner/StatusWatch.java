@@ -40,6 +40,7 @@ final class StatusWatch implements ClusterView.Listener {
   private boolean sparing;
   private boolean sharing;
   private boolean sparesStopped;
+  private boolean sparesFollowers;
   private long due;
   private @Nullable Watching keen;
 
@@ -103,9 +104,24 @@ final class StatusWatch implements ClusterView.Listener {
     sparesStopped = true;
   }
 
+  /**
+   * While the leader still leads and reaches a quorum, asks the others rarely, unless they report a
+   * state for the invariants.
+   */
+  void spareFollowers() {
+    sparesFollowers = true;
+  }
+
+  private boolean isSpared(String node) {
+    return sparesFollowers
+        && view.isLed()
+        && !node.equals(view.leader())
+        && view.is(node, 0, status -> status.serves() && status.state().isEmpty());
+  }
+
   private boolean isDue(String node, long ageNanos) {
     if (keen == null) {
-      return ageNanos >= (sparing || sharing ? SPARING_NANOS : CALM_NANOS);
+      return ageNanos >= (sparing || sharing || isSpared(node) ? SPARING_NANOS : CALM_NANOS);
     }
     return !sparing
         || ageNanos >= SPARING_NANOS

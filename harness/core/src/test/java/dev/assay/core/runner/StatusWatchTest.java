@@ -66,6 +66,20 @@ final class StatusWatchTest {
   }
 
   @Test
+  void followersAreSparedOnlyWhileTheLeaderLeads() {
+    world.cluster.leader = "n1";
+    watch.spareFollowers();
+    watch.start();
+    var _ = world.driver.runUntil(() -> false, 100 * MILLI);
+    world.cluster.queried.clear();
+    var _ = world.driver.runUntil(() -> false, SECOND);
+    assertThat(world.cluster.queried).hasSizeGreaterThan(2).containsOnly("n1");
+
+    world.cluster.leader = "n3";
+    assertThat(world.driver.runUntil(() -> view.leader().equals("n3"), 1_700 * MILLI)).isTrue();
+  }
+
+  @Test
   void aPausedNodeIsNotAskedUntilItResumes() {
     watch.shareAnswers(true);
     watch.spareStoppedNodes();

@@ -142,6 +142,7 @@ final class SituationSteps {
         }
         single(row);
       }
+      case Situation.ORPHAN -> orphan(row);
       case Situation.LAG -> handOver(removal(row, Place.FOLLOWER), row);
       case Situation.SUCCESSION -> handOver(removal(row, Place.LEADER), row);
       default -> {
@@ -165,6 +166,17 @@ final class SituationSteps {
     PlannedFault later = begin(second);
     heal(earlier);
     end(second, later);
+  }
+
+  /** The holder stays dead until the node is back, and its lock must then be granted. */
+  private void orphan(Row pair) {
+    String kind = pair.firstKind();
+    var killing =
+        new Situation(
+            pair.situation().job(), Who.HOLDER, Place.ANY, Reach.OWN, kind, Length.ANY, "");
+    PlannedFault dead = begin(new Row(killing, pair.tier(), kind));
+    single(pair, Consequence.RECOVER, Amid.NAME);
+    heal(dead);
   }
 
   /** The first fault of a pair removes a node until the others have written. */

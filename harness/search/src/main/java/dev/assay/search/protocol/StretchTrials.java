@@ -183,7 +183,7 @@ abstract class StretchTrials implements Generator {
             new Walks(kinds, server, target.isDeterministic(), odds, Walks.Absence.USUAL), random);
     // The first trial of each further workload is short, so that all get theirs early.
     boolean brief = !workloads.hasRun(workload) && started > 0;
-    Job job = filled(opening(empty, draw), brief ? leastStretches() : count(), draw, turn);
+    Job job = filled(opening(empty, draw), brief ? leastStretches() : count(workload), draw, turn);
     // With few kinds of fault, every stretch may be empty.
     return job.trial().faults().isEmpty() ? null : job;
   }
@@ -263,8 +263,10 @@ abstract class StretchTrials implements Generator {
     return Trial.of("").plus(stretch).lines().length();
   }
 
-  private long count() {
-    long factor = startsSlowly() ? SLOW_START_FACTOR : 1;
+  /** A stretch of holders waits for leases, and so costs as much as a slow start. */
+  private long count(String workload) {
+    boolean spread = startsSlowly() && !target.scope().traits().hasHolders(workload);
+    long factor = spread ? SLOW_START_FACTOR : 1;
     long millis = Math.min(spentMillis / GROWTH, LONGEST_MILLIS) * factor;
     return Math.max(leastStretches() * factor, finished == 0 ? 0 : millis / meanMillis());
   }

@@ -214,6 +214,11 @@ public record Target(
     return Collections.max(some, Comparator.comparingInt(this::priority));
   }
 
+  /** Whether every workload is one of locks or elections. */
+  public boolean hasOnlyLeases() {
+    return workloads.stream().allMatch(this::locks);
+  }
+
   /** The workloads that get stretches. */
   public List<String> stretchWorkloads() {
     return workloads.stream().filter(name -> !stretches(name).kinds().isEmpty()).toList();
