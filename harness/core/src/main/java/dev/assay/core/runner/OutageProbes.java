@@ -31,7 +31,7 @@ public final class OutageProbes {
   /** Of each kind. With one more, the client that has waited longest is closed. */
   private static final int MOST_CLIENTS = 12;
 
-  private static final int MOST_PROGRAMS = 4;
+  private static final int MOST_COSTLY_CLIENTS = 4;
 
   /** Programs start at most this many of their start-up times apart, to spare the processors. */
   private static final int STARTS_APART = 4;
@@ -40,6 +40,9 @@ public final class OutageProbes {
   private static final int VIRTUAL_STARTS_APART = 20;
 
   private static final long FIRST_START_NANOS = 2_000_000_000;
+
+  /** At the usual pace, the handshakes of secured clients would keep the servers from serving. */
+  private static final long SECURED_APART_NANOS = 500_000_000;
 
   private static final int FIRST_PROCESS = 2 * Actor.Client.FIRST_OBSERVER;
   private static final String KEY = "probe";
@@ -65,8 +68,9 @@ public final class OutageProbes {
    * The clients of the probes, which perform the operations of the workload {@code register}.
    *
    * @param programs whether each is a program, which is slow to start and needs no set-up
+   * @param secured whether each begins with a TLS handshake or a login
    */
-  public record Source(Client.Factory clients, boolean programs) {}
+  public record Source(Client.Factory clients, boolean programs, boolean secured) {}
 
   OutageProbes(Source source, RunnerTasks turns, Journal journal, List<String> nodes) {
     this.source = source;
@@ -130,6 +134,7 @@ public final class OutageProbes {
     private final SequencedSet<Prober> probers = new LinkedHashSet<>();
 
     private long nextOpeningNanos;
+    private long nextSecuredNanos;
     private int turn;
 
     Lane(Outage.Until kind) {
@@ -146,13 +151,14 @@ public final class OutageProbes {
           probers.stream().filter(it -> it.node.equals(node) && !it.busy).findFirst();
       if (idle.isPresent()) {
         send(idle.get());
-      } else if (turns.now() >= nextOpeningNanos) {
+      } else if (turns.now() >= Math.max(nextOpeningNanos, nextSecuredNanos)) {
         open(node);
       }
     }
 
     private void open(String node) {
-      if (probers.size() >= (source.programs ? MOST_PROGRAMS : MOST_CLIENTS)) {
+      if (probers.size()
+          >= (source.programs || source.secured ? MOST_COSTLY_CLIENTS : MOST_CLIENTS)) {
         drop(probers.getFirst());
       }
       Prober prober;
@@ -167,6 +173,9 @@ public final class OutageProbes {
         sendOnceOpen(prober, slow);
       } else {
         send(prober);
+      }
+      if (source.secured) {
+        nextSecuredNanos = turns.now() + SECURED_APART_NANOS;
       }
     }
 

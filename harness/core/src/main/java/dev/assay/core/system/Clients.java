@@ -113,4 +113,9 @@ public interface Clients {
       return (_, node) -> ((TreeWorkload) workload).client(sessions.open(node), scope);
     }
   }
+
+  /** Whether a description gives the clients TLS or a login. */
+  default boolean areSecured() {
+    return false;
+  }
 }

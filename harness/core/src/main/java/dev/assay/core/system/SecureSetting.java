@@ -44,7 +44,7 @@ public final class SecureSetting {
     Secrets.remember(KEY, List.of(PASSWORD));
     var authority = List.of(TestAuthority.own().getCertificateChain(""));
     Tls tls = Tls.of(authority, TestAuthority.issued(USER, List.of()));
-    return new ClientSecurity(USER, PASSWORD, tls.forAnyHost());
+    return new ClientSecurity(USER, PASSWORD, tls.forAnyHost().resuming());
   }
 
   /** The PEM file with the certificate that the nodes trust. */

@@ -11,6 +11,7 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -28,9 +29,13 @@ public final class Tls {
   private final X509TrustManager trust;
   private final @Nullable Identity identity;
 
-  private Tls(X509TrustManager trust, @Nullable Identity identity) {
+  /** Keeps the sessions that are resumed; null if none is. */
+  private final @Nullable SSLContext shared;
+
+  private Tls(X509TrustManager trust, @Nullable Identity identity, boolean resumes) {
     this.trust = trust;
     this.identity = identity;
+    this.shared = resumes ? context(identity, null) : null;
   }
 
   /** Without {@code authorities}, it trusts those of the JDK. */
@@ -43,7 +48,7 @@ public final class Tls {
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(authorities.isEmpty() ? null : store);
-      return new Tls((X509TrustManager) trust.getTrustManagers()[0], identity);
+      return new Tls((X509TrustManager) trust.getTrustManagers()[0], identity, false);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException(e);
     }
@@ -51,7 +56,15 @@ public final class Tls {
 
   /** Still verifies a server's chain, but accepts any name in its certificate. */
   public Tls forAnyHost() {
-    return new Tls(new AnyHost(trust), identity);
+    return new Tls(new AnyHost(trust), identity, shared != null);
+  }
+
+  /**
+   * Resumes sessions on real time, which some proxies refuse. A JVM without its optimising compiler
+   * manages only a few whole handshakes per second, and each status query may need one.
+   */
+  public Tls resuming() {
+    return new Tls(trust, identity, true);
   }
 
   public X509TrustManager trust() {
@@ -94,14 +107,14 @@ public final class Tls {
     }
   }
 
-  /** No session is resumed: a ticket has a real age, and some proxies refuse it. */
+  /** On virtual time no session is resumed, because a ticket has a real age. */
   private SSLContext current() throws GeneralSecurityException {
     Machine machine = Machine.current();
     return machine.isVirtual()
         ? context(
             identity == null ? null : identity.signingAlike(),
             Repeatable.random(machine.uniqueName().getBytes(UTF_8)))
-        : context(identity, null);
+        : Objects.requireNonNullElseGet(shared, () -> context(identity, null));
   }
 
   /** The methods with a socket or an engine are those that would compare the names. */

@@ -34,6 +34,7 @@ import dev.assay.core.stall.OpenClients;
 import dev.assay.core.steer.HoldsLeases;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Clients;
+import dev.assay.core.system.SecureSetting;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
@@ -198,7 +199,11 @@ final class RealStage implements Stage {
     Clients clients = test.system().clients();
     Client.Factory all =
         clients.clients(new RegisterWorkload(), address, scope + "-probes", SESSION_MILLIS);
-    return new OutageProbes.Source(tracked.apply(all), clients.arePrograms());
+    boolean secured =
+        clients.areSecured()
+            || !test.spec().own().connect().isEmpty()
+            || "true".equals(test.spec().settings().get(SecureSetting.KEY));
+    return new OutageProbes.Source(tracked.apply(all), clients.arePrograms(), secured);
   }
 
   static ClientLog clientLog(Recording recording, LongSupplier clock) {

@@ -230,6 +230,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
   }
 
   @Override
+  public boolean areSecured() {
+    return !security.none();
+  }
+
+  @Override
   public boolean arePrograms() {
     return protocol == null;
   }

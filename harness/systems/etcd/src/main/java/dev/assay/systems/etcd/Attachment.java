@@ -5,6 +5,7 @@ import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import io.etcd.jetcd.common.exception.EtcdException;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -150,15 +151,21 @@ final class Attachment {
       watching.attach(opened.watches());
       return "";
     } catch (TimeoutException _) {
-      disconnect();
+      giveUp(opened, true);
       return "not connected";
     } catch (ExecutionException | EtcdException | StatusRuntimeException e) {
       if (ErrorMeanings.leaseGone(e)) {
         expire();
         return "session expired";
       }
-      disconnect();
+      giveUp(opened, Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED);
       return "not connected: " + e.getMessage();
+    }
+  }
+
+  private void giveUp(MemberConnection opened, boolean timedOut) {
+    if (connected || !timedOut || !opened.mayBeShakingHands()) {
+      disconnect();
     }
   }
 

@@ -76,7 +76,7 @@ final class Connector {
         Client.builder().endpoints((tls == null ? "http://" : "https://") + address);
     client.interceptor(login);
     return new LibraryConnection(
-        tls == null ? client : client.authority(bracketed(host)).sslContext(tls));
+        tls == null ? client : client.authority(bracketed(host)).sslContext(tls), tls != null);
   }
 
   private GrpcChannel channel(String host, String address, int window) {

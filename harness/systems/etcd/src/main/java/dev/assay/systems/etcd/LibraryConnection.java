@@ -1,15 +1,30 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A connection of etcd's own Java client. */
-record LibraryConnection(Client client) implements MemberConnection {
-  LibraryConnection(ClientBuilder builder) {
-    this(builder.retryMaxAttempts(0).waitForReady(true).interceptor(new KeptLease()).build());
+/** A connection of etcd's own Java client. A TLS handshake gets until {@code readyNanos}. */
+record LibraryConnection(Client client, long readyNanos) implements MemberConnection {
+  /**
+   * Many handshakes at once take a busy machine seconds. If each were begun anew after a request's
+   * timeout, none would end.
+   */
+  private static final Duration HANDSHAKE = Duration.ofSeconds(8);
+
+  LibraryConnection(ClientBuilder builder, boolean tls) {
+    this(
+        builder.retryMaxAttempts(0).waitForReady(true).interceptor(new KeptLease()).build(),
+        Machine.current().nanos() + (tls ? HANDSHAKE.toNanos() : 0));
+  }
+
+  @Override
+  public boolean mayBeShakingHands() {
+    return Machine.current().nanos() < readyNanos;
   }
 
   @Override

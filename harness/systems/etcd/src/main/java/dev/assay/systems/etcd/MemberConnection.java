@@ -15,6 +15,11 @@ interface MemberConnection {
   /** The answer to Lock: the key that stands for the lock, and the store's revision. */
   record Locked(ByteSequence key, long revision) {}
 
+  /** Whether a first call that has timed out may only have been waiting for the TLS handshake. */
+  default boolean mayBeShakingHands() {
+    return false;
+  }
+
   interface Keys {
     Txn txn();
 

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Asks the members of one cluster for their status. These queries pass all faults, so they also
@@ -89,8 +90,8 @@ final class MemberStatus {
           ? NodeStatus.unusable(lack.get())
           : of(member.ask("Maintenance/Status", request, StatusResponse.parser(), limit));
     } catch (IOException e) {
-      if (!Machine.current().isVirtual()) {
-        // gRPC would wait ever longer before it reconnects.
+      if (!Machine.current().isVirtual() && !(e.getCause() instanceof TimeoutException)) {
+        // gRPC would wait ever longer before it reconnects. A slow handshake may still end.
         drop(address, member);
       }
       if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {

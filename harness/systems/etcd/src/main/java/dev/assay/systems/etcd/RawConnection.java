@@ -65,8 +65,8 @@ interface RawConnection {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       String detail = cause.getCause() == null ? "" : " (" + cause.getCause().getMessage() + ")";
       throw new IOException(cause.getMessage() + detail, cause);
-    } catch (TimeoutException _) {
-      throw new IOException("the member did not answer");
+    } catch (TimeoutException late) {
+      throw new IOException("the member did not answer", late);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
