@@ -40,8 +40,8 @@
       @else
         @template.results.builds(running)
         <p class="note">
-          This page is written again when the work
-          ends. <code>${PastedCommand.of("serve")}</code> shows its progress.
+          This page is written again when the work ends, but not if it is
+          killed. <code>${PastedCommand.of("serve")}</code> shows the present state.
         </p>
       @endif
     </section>

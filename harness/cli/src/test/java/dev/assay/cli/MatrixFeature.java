@@ -65,7 +65,10 @@ record MatrixFeature(
             fault("action"),
             fault("membership").not(ONE_NODE),
             fault("core").not(ONE_NODE),
-            fault("upgrade").with("--set older.release=1").not(ONE_NODE),
+            named("upgrade", "  rollback: true\n", "upgrade")
+                .with("--set older.release=1")
+                .proven("rollback")
+                .not(ONE_NODE),
             fault("clock-rate"),
             fault("hold-thread"),
             fault("late-request"),

@@ -108,8 +108,7 @@ final class MatrixPairsIT {
   void everyKindOfFaultHasARow() {
     List<String> covered = new ArrayList<>(MatrixFeature.IMPOSSIBLE_FAULTS);
     FEATURES.forEach(it -> covered.addAll(it.faults()));
-    // It is the step of an upgrade in the other direction, and UpgradesIT tests it.
-    covered.add(FaultKind.ROLLBACK.word());
+    FEATURES.forEach(it -> covered.add(it.proof()));
     assertThat(covered).containsAll(FaultKind.words());
   }
 
