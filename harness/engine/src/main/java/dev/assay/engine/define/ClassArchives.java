@@ -44,6 +44,9 @@ public final class ClassArchives implements Backend.Archives {
   private static final int MAX_NODES = 3;
   private static final long TRY_MILLIS = 100;
 
+  /** The training run is also a search's control run, and a lock has no verdict without a rival. */
+  private static final int LEAST_CLIENTS = 2;
+
   /** A varied setting with such an option makes a JVM that the archive was not tried with. */
   private static final Pattern OWN_ARCHIVE = Pattern.compile("XX.*(AOT|Archive|Shared)|(^|\\s)@");
 
@@ -129,7 +132,7 @@ public final class ClassArchives implements Backend.Archives {
     return spec.withSeed(1)
         .withNodes(nodes)
         .withWorkload(workload)
-        .withClients(nodes, 20, 1_500)
+        .withClients(Math.max(LEAST_CLIENTS, nodes), 20, 1_500)
         .withSettings(settings)
         .withVariety(Variety.USUAL.with(Map.of(Variety.WITHOUT, BuiltInWorkload.LEASES)))
         .withFaultPolicy(
