@@ -45,7 +45,7 @@ public interface Scene {
   /** Starts the next step now. The step after that one waits for both. */
   void startNext();
 
-  /** Completes the step, and records that its fault was not applied. */
+  /** Completes the step, and records that its fault, if it has one, was not applied. */
   void miss(String why);
 
   /** Completes the step as if it were not in the plan. */

@@ -472,9 +472,14 @@ final class Interpreter {
 
     @Override
     public void miss(String why) {
-      if (!closed && !acted) {
+      if (closed || acted) {
+        return;
+      }
+      if (step instanceof Step.Begin) {
         notApplied(why);
         turns.release(step.id());
+      } else {
+        skip();
       }
     }
 
