@@ -33,7 +33,7 @@ public final class MutantResults {
 
     /** Whether no further seed is needed. For a mutant's runs, a majority of the seeds decides. */
     boolean decided() {
-      return mutant.unmodified() || mode == MeasurementMode.EXPLORE
+      return (mutant.unmodified() || mode == MeasurementMode.EXPLORE)
           ? measured() == planned
           : found() || measured() - hits() > planned / 2;
     }
