@@ -92,7 +92,7 @@ public final class MutantTable {
   /** Each search counts by itself, whereas the runs of a mutant count once. */
   private static String total(List<Score> scores) {
     List<Score> decided = scores.stream().filter(Score::decided).toList();
-    long open = scores.size() - decided.size();
+    int open = scores.size() - decided.size();
     String found =
         scores.getFirst().mode() == MeasurementMode.EXPLORE
             ? decided.stream().mapToLong(Score::hits).sum()
