@@ -86,7 +86,7 @@ final class JobsTest {
     "cache, UPDATE_MISSED, 100000, cache frozen",
     "cache, OLD_VALUE_RETURNS, 100000, cache went-back"
   })
-  @Tag("runs")
+  @Tag("slow")
   void eachSeededBugViolatesOnlyItsGuarantee(
       String workload, Bug bug, long strikeMillis, String expected) {
     for (long seed = 1; seed <= 3; seed++) {

@@ -44,6 +44,7 @@ final class SituationsIT {
   }
 
   @Test
+  @Tag("slow")
   void aCorrectLockReachesTheSituationsOfTheFirstTrial() throws Exception {
     aCorrectServiceReachesTheSituationsOfTheFirstTrial("lock");
   }

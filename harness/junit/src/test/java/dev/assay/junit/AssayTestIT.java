@@ -160,6 +160,7 @@ final class AssayTestIT {
   }
 
   @Test
+  @Tag("slow")
   void aBugIsReportedWithTheCommandThatRepeatsTheTest() {
     Ran ran = Ran.method(Examples.class, "isStale");
     assertThat(ran.status()).isEqualTo(Status.FAILED);

@@ -174,7 +174,7 @@ final class ReportWriterTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void writesAHundredThousandOperationsInAMegabyte() throws IOException {
     Path page = folder.resolve("report.html");
     ReportInput input = Samples.valid(110_000);

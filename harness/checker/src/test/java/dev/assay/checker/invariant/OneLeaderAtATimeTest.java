@@ -140,7 +140,7 @@ final class OneLeaderAtATimeTest {
 
   @Test
   @Timeout(60)
-  @Tag("runs")
+  @Tag("slow")
   void aMillionAnswersAreCheckedInSeconds() {
     RoleHistory history = unleased(5_000).leads("n1", 0, 125_000_000);
     for (long at = 0; at < 125_000_000; at += 500) {

@@ -356,10 +356,9 @@ final class MainPhase extends Phase {
     }
     StretchProducer first = stretches;
     Steering cues = steering;
-    // On virtual time, a query costs as much processor time as an operation.
-    boolean costly = Machine.current().isVirtual();
+
     if (first == null || cues == null) {
-      if (costly && (residents != null || awaitsSituations)) {
+      if (queriesAreCostly() && (residents != null || awaitsSituations)) {
         watch.spareFollowers();
       }
       startRest(0);
@@ -370,7 +369,7 @@ final class MainPhase extends Phase {
     if (plan.needsEvents()) {
       cues.observe();
     }
-    watch.shareAnswers(costly);
+    watch.shareAnswers(queriesAreCostly());
     cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true), stage::isOpening));
     faults.run(
         first,
@@ -389,6 +388,11 @@ final class MainPhase extends Phase {
           }
           stage.steer(false);
         });
+  }
+
+  /** On virtual time, a query costs as much processor time as an operation. */
+  private static boolean queriesAreCostly() {
+    return Machine.current().isVirtual();
   }
 
   private void endStretches() {

@@ -268,7 +268,7 @@ final class DescriptionTest {
   }
 
   @Test
-  @Tag("runs")
+  @Tag("slow")
   void schemaAndParserAgreeOnEveryValueAndOmissionOfEveryKey() throws IOException {
     Schema schema = schema();
     assertThat(mistake(json(FULL))).isEmpty();
