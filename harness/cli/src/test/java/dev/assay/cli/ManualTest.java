@@ -48,7 +48,7 @@ final class ManualTest {
             .flatMap(page -> TREE.lines(page).stream())
             .mapToLong(line -> WORD.matcher(line).results().count())
             .sum();
-    assertThat(words).isBetween(1L, 52_000L);
+    assertThat(words).isBetween(1L, 50_000L);
   }
 
   @Test
